@@ -5,11 +5,10 @@ import dev.longhaul.chaos.input.RunConfig;
 import dev.longhaul.chaos.input.Settings;
 import dev.longhaul.chaos.plan.Plan;
 import dev.longhaul.chaos.plan.Sharding;
-import dev.longhaul.chaos.product.descriptor.ConfigurationFile;
 import dev.longhaul.chaos.runner.console.Console;
 import dev.longhaul.chaos.runner.console.Progress;
-import dev.longhaul.chaos.runner.console.Summary;
 import dev.longhaul.chaos.runner.console.TrialWords;
+import dev.longhaul.chaos.runner.console.VerdictsSoFar;
 import dev.longhaul.chaos.scheduler.Capacity;
 import dev.longhaul.chaos.scheduler.Configuration;
 import dev.longhaul.chaos.scheduler.Estimate;
@@ -19,6 +18,7 @@ import dev.longhaul.chaos.scheduler.Result;
 import dev.longhaul.chaos.trial.Trials;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.page.document.TerminalText;
+import dev.longhaul.results.page.text.ResumeCommand;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunReader;
@@ -65,7 +65,7 @@ record PlanExecution(RunConfig config, Dispatcher dispatcher, RunWriter writer, 
         dispatcher.estimate();
         if (dispatcher.progress().left() > WORTH_EARLY_VERDICTS && config.values().isIn(Mode.DECISION)) {
             try {
-                console.block(Summary.of(Analysis.of(readSoFar())));
+                console.block(VerdictsSoFar.of(readSoFar()));
             } catch (IOException unreadable) {
                 writer.fail(unreadable);
             }
@@ -115,9 +115,10 @@ record PlanExecution(RunConfig config, Dispatcher dispatcher, RunWriter writer, 
                 .map(one -> writer.plan().label(one.plan().cell())).toList();
         console.block(TerminalText.paragraph(open.isEmpty()
                 ? "Every tested objective is settled at 95% confidence."
-                : "Some objectives are not yet settled for " + String.join(", ", open) + ". To resume, repeat the"
-                        + " command without -Dseed and with -Dadd="
-                        + ConfigurationFile.word(writer.directory().toString())));
+                : "Some objectives are not yet settled for " + String.join(", ", open) + "."));
+        if (!open.isEmpty()) {
+            console.block("To resume: " + ResumeCommand.adding(writer.plan(), writer.directory()));
+        }
         return false;
     }
 }

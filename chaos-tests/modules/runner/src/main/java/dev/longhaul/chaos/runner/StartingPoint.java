@@ -46,13 +46,14 @@ record StartingPoint(Scheduler scheduler, boolean continues) {
         if (earlier.isEmpty()) {
             return new StartingPoint(whole, false);
         }
-        Run run = earlier.get().run();
+        Run stored = earlier.get().run();
+        Run run = stored.withHeader(stored.header().withObjectives(config.objectives()));
         Analysis analysis = Analysis.of(run, Safety.quick(run));
         Map<Cell, Cell> pooled = new HashMap<>();
         for (Configuration configuration : whole.race().configurations()) {
             earlier.get().pooledWith(configuration.plan(), config, systems).ifPresent(before -> {
                 pooled.put(configuration.plan().cell(), before);
-                inherit(configuration, analysis, before, config);
+                inherit(configuration, analysis, before);
             });
         }
         Scheduler rest = whole.copy(Long.MAX_VALUE);
@@ -67,8 +68,8 @@ record StartingPoint(Scheduler scheduler, boolean continues) {
         return new StartingPoint(continues ? rest : whole, continues);
     }
 
-    /** Pooled trials need the same load. A candidate stays ruled out unless the objectives have changed. */
-    private static void inherit(Configuration configuration, Analysis earlier, Cell before, RunConfig config) {
+    /** Pooled trials need the same load. The earlier trials can rule a candidate out, by today's objectives. */
+    private static void inherit(Configuration configuration, Analysis earlier, Cell before) {
         Optional<SustainedLoad> load = earlier.run().measurements().stream().filter(SustainedLoad.class::isInstance)
                 .map(SustainedLoad.class::cast).filter(one -> one.cell().equals(before))
                 .max(Comparator.comparingLong(SustainedLoad::t));
@@ -77,7 +78,7 @@ record StartingPoint(Scheduler scheduler, boolean continues) {
         if (hadLoad && LoadSearch.isNeeded(configuration.load())) {
             configuration.settleLoad(load);
         }
-        if (earlier.isRuledOut(before) && earlier.run().header().objectives().equals(config.objectives())) {
+        if (earlier.isRuledOut(before)) {
             configuration.accept(new Result.RuledOut());
         }
     }

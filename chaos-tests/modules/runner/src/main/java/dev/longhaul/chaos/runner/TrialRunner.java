@@ -329,8 +329,8 @@ final class TrialRunner {
             cluster.compareLeaders();
             sawFailover = result.outcome() != Outcome.CENSORED && result.outcome() != Outcome.FAILED_TO_START;
             recorder.confirm();
-        } else if (!sawFailover && (type.stage() == Stage.RECOVERY || type.stage() == Stage.TOLERANCE)) {
-            // A short partition may end without a failover, so every such trial is checked.
+        } else if (!sawFailover && List.of(Stage.ROLE_FAULT, Stage.RECOVERY, Stage.TOLERANCE).contains(type.stage())) {
+            // These faults may end without a failover, so every such trial is checked.
             cluster.compareLeaders();
             recorder.confirm();
         }
