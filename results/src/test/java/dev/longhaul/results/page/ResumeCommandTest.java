@@ -37,7 +37,8 @@ class ResumeCommandTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', value = {
             "longhaul run -Dadd=old -Dstudy=s.yaml -Dseed=1 | longhaul run -Dstudy=s.yaml",
-            "mvn verify -Pdecision -Dadd='a -Db'\\''s' -Doptions=all -Dseed=1 | mvn verify -Pdecision -Ddeployments=all",
+            "mvn verify -Pdecision -Dadd='a -Db'\\''s' -Doptions=all -Dseed=1"
+                    + " | mvn verify -Pdecision -Ddeployments=all",
             "longhaul decision -Dauthor='A -Dseed=$1' -Dseed=-1 | longhaul decision -Dauthor='A -Dseed=$1'"})
     void theCommandHasTheNewDirectoryAndNoSeed(String stored, String kept) {
         assertEquals(Optional.of(kept + " -Dadd='/my runs/Ann'\\''s'"),

@@ -47,7 +47,8 @@ class StoppedCandidateTest {
                         .count();
                 if (stopped.contains(planned.cell()) && ran < count) {
                     skipped.add(
-                            new LeftOut(kind, count - (int) ran, Reason.own("the candidate was ruled out"), SkipCause.RULED_OUT));
+                            new LeftOut(kind, count - (int) ran, Reason.own("the candidate was ruled out"),
+                                    SkipCause.RULED_OUT));
                 }
             });
             cells.add(new PlannedCell(planned.cell(), planned.trials(), skipped, Reason.NONE, planned.current()));

@@ -19,6 +19,7 @@ import dev.longhaul.regions.LinkId;
 import dev.longhaul.regions.Overhead;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.DelayChange;
+import dev.longhaul.results.record.Reason;
 import dev.longhaul.results.record.TrialRecord.Traffic;
 import java.util.Collection;
 import java.util.HashMap;
@@ -108,7 +109,8 @@ final class EmulatedLinks implements AutoCloseable {
         try {
             network.check();
         } catch (LinkException e) {
-            journal.fail(new ClusterFailure("the links of cluster " + cluster + " failed: " + e.getMessage(), e));
+            journal.fail(new ClusterFailure(Reason.own("the links of cluster " + cluster + " failed: ")
+                    .quoting(e.getMessage()), e));
             journal.check();
         }
     }

@@ -200,9 +200,8 @@ final class Recognition {
                 ? log(rule(Role.Leader).orElse(""), who + "The follower is in term " + its
                         + ", but this entry gives the leader term " + term + ".")
                 : new DescriptorFailure(cluster.system().spots().at("roles"),
-                        who
-                                + "No log line with a (?<leader>...) group and no poll identified the follower's leader. If a leader of"
-                                + " this system does not need a quorum, set 'majority: no'.");
+                        who + "No log line with a (?<leader>...) group and no poll identified the follower's leader."
+                                + " If a leader of this system does not need a quorum, set 'majority: no'.");
     }
 
     /** What is wrong with a node's answer to a poll; empty if it names a node. */

@@ -48,12 +48,10 @@ record JavaClasses(Path folder, String mainClass) {
             if (ToolProvider.findFirst("javac").orElseThrow().run(writer, writer, "--release", RELEASE, "-proc:none",
                     "-nowarn", "-encoding", "UTF-8", "-cp", libraries.isEmpty() ? draft.toString() : libraries, "-d",
                     draft.toString(), source.toString()) != 0) {
+                String errors = printed.toString().replace(source.getParent() + File.separator, "").replaceAll("\\s+",
+                        " ");
                 throw new DescriptorFailure(program.place(),
-                        source + " does not compile for Java " + RELEASE
-                                + ": "
-                                + ShortText
-                                        .beginning(printed.toString().replace(source.getParent() + File.separator, "")
-                                                .replaceAll("\\s+", " ")));
+                        source + " does not compile for Java " + RELEASE + ": " + ShortText.beginning(errors));
             }
             Files.move(draft, folder, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException failed) {
@@ -76,8 +74,7 @@ record JavaClasses(Path folder, String mainClass) {
             return classes.filter(file -> file.endsWith(name + ".class")).findFirst()
                     .map(file -> folder.relativize(file.resolveSibling(name)).toString().replace(File.separator, "."))
                     .orElseThrow(() -> new DescriptorFailure(program.place(),
-                            source + " has no class " + name
-                                    + ". Give the file the name of its main class."));
+                            source + " has no class " + name + ". Give the file the name of its main class."));
         }
     }
 }

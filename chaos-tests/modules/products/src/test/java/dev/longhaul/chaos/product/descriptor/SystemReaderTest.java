@@ -188,7 +188,7 @@ class SystemReaderTest {
 
         assertEquals(12, licensed.secrets().get("password"));
         assertEquals("cannot run: the environment variable LONGHAUL_TEST_NO_SUCH is not set. Export it with the value"
-                + " of the secret 'licence'.", licensed.missing().orElseThrow());
+                + " of the secret 'licence'.", licensed.missing().orElseThrow().ownWords());
     }
 
     @Test
