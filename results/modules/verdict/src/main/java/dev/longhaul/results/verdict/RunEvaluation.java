@@ -4,6 +4,7 @@ import dev.longhaul.results.figure.FigureSet;
 import dev.longhaul.results.figure.run.RunFigures;
 import dev.longhaul.results.figure.trial.TrialResult;
 import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.EarlierVariant;
 import dev.longhaul.results.record.MergedParts;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.SkipCause;
@@ -236,7 +237,9 @@ public final class RunEvaluation {
         return !open.isEmpty() && aborted.containsAll(open) && open.stream().allMatch(this::hasRealMiss);
     }
 
+    /** A candidate that the study has changed or removed since its trials does not decide how the run ends. */
     private Stream<Evaluation> evaluations() {
-        return assessments.values().stream().map(Assessment::evaluation);
+        return assessments.values().stream().filter(one -> !EarlierVariant.isFormerCandidate(one.cell().system()))
+                .map(Assessment::evaluation);
     }
 }

@@ -3,6 +3,7 @@ package dev.longhaul.results.verdict;
 import dev.longhaul.results.figure.run.RunFigures;
 import dev.longhaul.results.figure.trial.TrialResult;
 import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.EarlierVariant;
 import dev.longhaul.results.record.RunHeader.PlannedCell;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
@@ -34,6 +35,7 @@ public final class UnmeasuredTopologies {
                 || one.trial().valid() && analysis.run().header().existingCluster(one.trial().cell()))
                 .map(TrialResult::trial).toList();
         Map<String, List<PlannedCell>> worlds = analysis.run().header().cells().stream()
+                .filter(planned -> !EarlierVariant.isFormerCandidate(planned.cell().system()))
                 .filter(planned -> !planned.trials().isEmpty()).collect(Collectors
                         .groupingBy(planned -> planned.cell().world(), LinkedHashMap::new, Collectors.toList()));
         worlds.values().removeIf(cells -> isMeasured(cells, counted));

@@ -24,6 +24,7 @@ import dev.longhaul.results.page.text.Facts;
 import dev.longhaul.results.page.text.FigureText;
 import dev.longhaul.results.page.text.ObjectiveText;
 import dev.longhaul.results.page.text.ProbeText;
+import dev.longhaul.results.page.text.ResumeCommand;
 import dev.longhaul.results.page.text.SystemNotes;
 import dev.longhaul.results.page.text.TimelineText;
 import dev.longhaul.results.page.text.UnfinishedRun;
@@ -114,6 +115,9 @@ public final class Summary {
         if (Files.exists(testRecord)) {
             lines.add("test record: " + testRecord.toAbsolutePath().normalize());
         }
+        // A wrapped command could not be pasted.
+        ResumeCommand.ofStopped(analysis.run())
+                .ifPresent(command -> lines.add("To run the missing trials:" + NEWLINE + "  " + command));
         lines.add(TerminalText.paragraph("Result: " + headline));
         lines.add("report: " + report.toAbsolutePath().normalize());
         return String.join(NEWLINE, lines);

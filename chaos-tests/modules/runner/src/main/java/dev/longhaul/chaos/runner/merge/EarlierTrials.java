@@ -3,16 +3,12 @@ package dev.longhaul.chaos.runner.merge;
 import dev.longhaul.chaos.input.BadChoice;
 import dev.longhaul.chaos.input.RunConfig;
 import dev.longhaul.chaos.plan.Plan;
-import dev.longhaul.chaos.trial.LoadSearch;
-import dev.longhaul.regions.World;
 import dev.longhaul.results.page.text.UnfinishedRun;
 import dev.longhaul.results.record.Access;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.FailedTest;
 import dev.longhaul.results.record.FaultRecord;
 import dev.longhaul.results.record.ManualStep;
-import dev.longhaul.results.record.Measurement;
-import dev.longhaul.results.record.Measurement.SustainedLoad;
 import dev.longhaul.results.record.Operation;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunHeader;
@@ -30,10 +26,8 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
@@ -51,7 +45,7 @@ import java.util.stream.Stream;
  * @param remarks what the reader passed over
  */
 public record EarlierTrials(Path directory, RunHeader header, long end, int clusters, int trials, int twins,
-        List<SustainedLoad> loads, List<String> remarks) {
+        List<String> remarks) {
     /** The property that names the directory. */
     static final String PROPERTY = "add";
     private static final Pattern NUMBERED = Pattern.compile("(?:c|t|twin)(\\d{1,9})");
@@ -76,8 +70,6 @@ public record EarlierTrials(Path directory, RunHeader header, long end, int clus
                 (int) most(run, line -> line.cluster().startsWith("c") ? number(line.cluster()) : 0),
                 (int) most(run, line -> number(line.trial())),
                 (int) run.twins().stream().mapToLong(twin -> number(twin.cluster())).max().orElse(0),
-                run.measurements().stream().filter(SustainedLoad.class::isInstance)
-                        .map(SustainedLoad.class::cast).toList(),
                 run.remarks());
     }
 
@@ -92,35 +84,14 @@ public record EarlierTrials(Path directory, RunHeader header, long end, int clus
 
     /**
      * Returns the earlier configuration, as {@link #run()} names it, whose trials a planned one will be pooled with.
-     * Without a backend, this cannot tell that an image has changed under its name.
-     */
-    public Optional<Cell> pooledWith(Plan.CellPlan planned, RunConfig config) {
-        return pooledWith(planned, config, List.of());
-    }
-
-    /**
-     * The same, and exact, for a run whose backend is open.
      *
-     * @param systems the records of that run's systems
+     * @param systems the records of the later run's systems. Without them, as before its backend is open, this cannot
+     *            tell that an image has changed under its name.
      */
     public Optional<Cell> pooledWith(Plan.CellPlan planned, RunConfig config, List<SystemRecord> systems) {
-        return pooledWith(planned.cell(), PlannedHeader.of(config, systems));
-    }
-
-    private Optional<Cell> pooledWith(Cell planned, RunHeader later) {
-        Variants variants = new Variants(header, later);
-        return header.cells().stream().map(PlannedCell::cell).filter(cell -> variants.cell(cell).equals(planned))
-                .findFirst();
-    }
-
-    /** Gives a configuration the load that its earlier trials had, if the later ones will be pooled with them. */
-    public void keepLoad(Plan.CellPlan plan, World topology, RunHeader later,
-            Consumer<Optional<Measurement.SustainedLoad>> settle) {
-        Optional<Cell> pooled = pooledWith(plan.cell(), later);
-        if (pooled.isPresent() && LoadSearch.isNeeded(plan.in(topology))) {
-            settle.accept(loads.stream().filter(load -> load.cell().equals(pooled.get()))
-                    .max(Comparator.comparingLong(SustainedLoad::t)));
-        }
+        Variants variants = new Variants(header, PlannedHeader.of(config, systems));
+        return header.cells().stream().map(PlannedCell::cell)
+                .filter(cell -> variants.cell(cell).equals(planned.cell())).findFirst();
     }
 
     private static long most(Run run, ToLongFunction<RunLine> of) {

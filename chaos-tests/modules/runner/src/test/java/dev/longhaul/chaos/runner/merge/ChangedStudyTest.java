@@ -12,12 +12,15 @@ import dev.longhaul.chaos.input.Settings;
 import dev.longhaul.chaos.plan.Plan;
 import dev.longhaul.chaos.runner.Header;
 import dev.longhaul.chaos.runner.RunSystems;
+import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.page.text.ChoiceNames;
 import dev.longhaul.results.record.BackendDescription;
 import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.EarlierVariant;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.RunHeader.PlannedCell;
 import dev.longhaul.results.record.RunHeader.WorldRecord;
+import dev.longhaul.results.record.RunReader;
 import dev.longhaul.results.record.SystemRecord;
 import dev.longhaul.results.record.store.RunWriter;
 import java.io.IOException;
@@ -79,8 +82,8 @@ class ChangedStudyTest {
         if (combined != null) {
             EarlierTrials earlier = EarlierTrials.read(config.get(Settings.ADD));
             earlier.refuseOthers(header);
-            pooled = plan.cells().stream().flatMap(cell -> earlier.pooledWith(cell, config).stream()).map(Cell::system)
-                    .toList();
+            pooled = plan.cells().stream().flatMap(cell -> earlier.pooledWith(cell, config, List.of()).stream())
+                    .map(Cell::system).toList();
             header = new Addition(earlier, header, true).header();
         }
         new RunWriter(folder.resolve("run" + runs), header).close();
@@ -200,6 +203,24 @@ class ChangedStudyTest {
 
         assertThat(pooled).containsExactly("kept");
         assertThat(systems()).containsExactly("kept", "mine", CHANGED);
+    }
+
+    @Test
+    void theMissOfACandidateThatHasChangedSinceDoesNotFailTheRun() throws IOException {
+        Path stored = Path.of("../results/src/test/resources/stored-runs/outage-after-heal");
+        EarlierTrials missed = EarlierTrials.read(stored);
+        RunHeader header = missed.header();
+        SystemRecord system = header.systems().getFirst();
+        String former = EarlierVariant.name(system.name(), List.of(EarlierVariant.CHANGE + 1));
+        RunHeader renamed = header.withSystems(List.of(system.withTrialSettings(former, Map.of())), Map.of())
+                .withCells(header.cells().stream()
+                        .map(one -> new PlannedCell(one.cell().withSystem(former), one.trials(), List.of())).toList());
+        try (RunWriter writer = new RunWriter(folder.resolve("changed"), renamed)) {
+            missed.copyTo(writer, cell -> cell.withSystem(former), "");
+        }
+
+        assertThat(Analysis.of(missed.run()).exitCode()).isEqualTo(3);
+        assertThat(Analysis.of(RunReader.read(folder.resolve("changed"))).exitCode()).isZero();
     }
 
     @Test

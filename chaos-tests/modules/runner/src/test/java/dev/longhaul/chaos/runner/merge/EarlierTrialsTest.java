@@ -12,6 +12,8 @@ import dev.longhaul.chaos.input.BadChoice;
 import dev.longhaul.chaos.input.RunProperties;
 import dev.longhaul.chaos.input.TrialSettings;
 import dev.longhaul.chaos.runner.Experiment;
+import dev.longhaul.chaos.runner.console.Summary;
+import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.page.text.LinkNotes;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunHeader;
@@ -212,6 +214,25 @@ class EarlierTrialsTest {
         assertEquals(List.of("t1", "t3", "t4"), both.trials().stream().map(TrialRecord::trial).toList(),
                 "the second was under way: its name is taken");
         assertEquals(List.of(), both.remarks());
+    }
+
+    @Test
+    void thePrintedCommandCompletesARunThatWasKilledTwice() throws IOException {
+        Path killed = first;
+        for (int seed = 2; seed <= 3; seed++) {
+            first = killed;
+            header(run -> run.put("status", "running").put("exit_code", -1).put("wall", 0).remove("lines"));
+            Files.write(killed.resolve("trials.ndjson"),
+                    Files.readAllLines(killed.resolve("trials.ndjson")).subList(0, 1));
+            Files.writeString(killed.resolve("trials.ndjson"), "{\"t\":12,\"clu", StandardOpenOption.APPEND);
+            assertThat(Summary.ending(Analysis.of(RunReader.read(killed)), killed))
+                    .contains("  mvn verify -Pcross-region -Dcluster=simulated", "-Dtrials=2 -Dadd=" + killed + "\n");
+            killed = run("add", killed.toString(), "seed", "" + seed);
+        }
+
+        assertEquals(Map.of("longhaul", 2), pools(killed));
+        assertThat(printed()).doesNotContain("Warning", "partial", "missing trials");
+        assertThat(killed.resolve("report.html")).content().doesNotContain("did not finish", "results are partial");
     }
 
     @Test

@@ -9,9 +9,9 @@ import dev.longhaul.results.page.document.Section;
 import dev.longhaul.results.page.document.Value;
 import dev.longhaul.results.page.document.Words;
 import dev.longhaul.results.page.text.ChoiceNames;
-import dev.longhaul.results.page.text.CommandText;
 import dev.longhaul.results.page.text.Facts;
 import dev.longhaul.results.page.text.OriginNotes;
+import dev.longhaul.results.page.text.ResumeCommand;
 import dev.longhaul.results.record.MergedParts;
 import dev.longhaul.results.record.Origin;
 import dev.longhaul.results.record.RunHeader;
@@ -24,6 +24,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -60,6 +62,11 @@ final class TestRecord {
 
     private static void addTrials(Section section, Facts facts) {
         RunHeader run = facts.header();
+        Optional<String> resume = ResumeCommand.ofStoppedForPage(facts.analysis.run());
+        if (resume.isPresent()) {
+            section.text("To run the missing trials:").code(resume.get());
+            return;
+        }
         // Scenarios, shards and merged runs refuse -Dadd.
         boolean repeatable = facts.evaluation().assessments().stream().anyMatch(one -> one.trials().sum() > 0)
                 || run.cells().stream().anyMatch(planned -> planned.trials().containsKey(TrialKind.KILL));
@@ -68,23 +75,19 @@ final class TestRecord {
         }
         if (!MergedParts.byHost(run).isEmpty()) {
             section.text("To add trials, run this command, and merge that run with the original parts:")
-                    .code(commands(run, ""));
+                    .code(commands(run, ResumeCommand::afresh));
             return;
         }
-        // The page may be shared, so it shows no path of this host.
-        String usual = "results/runs/" + run.id();
-        boolean there = facts.analysis.run().directory().toAbsolutePath().normalize().endsWith(usual);
-        section.text("To add trials, run:").code(commands(run, " -Dadd=" + (there ? usual : "PATH/TO/" + run.id())));
+        section.text("To add trials, run:")
+                .code(commands(run, command -> ResumeCommand.addingForPage(facts.analysis.run(), command)));
     }
 
-    /** Returns commands that cover every product. The same seed would repeat the same trials. */
-    private static String commands(RunHeader run, String suffix) {
+    /** Returns commands that cover every product. */
+    private static String commands(RunHeader run, UnaryOperator<String> adapted) {
         // A product's first run is preferred, because a later one may test less.
         boolean pooled = run.cells().stream().allMatch(planned -> planned.cell().earlierSettings().isEmpty());
         return Origin.systems(run).stream().map(system -> Origin.measuring(run, List.of(system)))
-                .map(runs -> Shard.removeFrom(runs.get(pooled ? 0 : runs.size() - 1).run().command()))
-                .map(CommandText::shown)
-                .map(command -> command.replaceAll(" -D(seed|add)=.*?(?= -D|$)", "") + suffix).distinct()
+                .map(runs -> runs.get(pooled ? 0 : runs.size() - 1).run().command()).map(adapted).distinct()
                 .collect(Collectors.joining("\n"));
     }
 

@@ -4,6 +4,7 @@ import dev.longhaul.results.figure.ScenarioFigures;
 import dev.longhaul.results.page.document.Words;
 import dev.longhaul.results.page.text.CoverageText;
 import dev.longhaul.results.page.text.ObjectiveText;
+import dev.longhaul.results.page.text.ResumeCommand;
 import dev.longhaul.results.page.text.ServiceText;
 import dev.longhaul.results.page.text.VerdictWords;
 import dev.longhaul.results.verdict.Confidence.Claim;
@@ -42,10 +43,7 @@ final class EvidenceGaps {
         all.add(untested.isEmpty()
                 ? Check.of("untested", 1)
                 : Check.of("untested", 0).found("Objectives not tested", "No trial tested: " + untested + ".",
-                        scenario
-                                ? RUN_SUITES
-                                : "Run the missing trials with -Dadd, and without -Dbudget. If Longhaul cannot run "
-                                        + "them for this system, test the objective by other means."));
+                        scenario ? RUN_SUITES : missingTrials(subject)));
         all.add(uncertain.isEmpty()
                 ? Check.of("uncertain", untested.isEmpty() ? 1 : 0)
                 : Check.of("uncertain", 0).found("Objectives not yet confirmed",
@@ -70,6 +68,13 @@ final class EvidenceGaps {
     private static Stream<String> tuning(List<CriterionResult> objectives, Outcome outcome) {
         return objectives.stream().filter(one -> one.claims().isEmpty() && one.outcome() == outcome)
                 .map(ObjectiveText::name);
+    }
+
+    private static String missingTrials(Subject subject) {
+        return ResumeCommand.ofStoppedForPage(subject.facts().analysis.run())
+                .map(command -> "Run the missing trials with “" + command + "”.")
+                .orElse("Select the suites and faults that test them, and add those trials with -Dadd.")
+                + " If Longhaul cannot run them for this system, test the objective by other means.";
     }
 
     private static String moreTrials(List<Claim> open) {
