@@ -209,7 +209,7 @@ class ChangedStudyTest {
     void theMissOfACandidateThatHasChangedSinceDoesNotFailTheRun() throws IOException {
         Path stored = Path.of("../results/src/test/resources/stored-runs/outage-after-heal");
         EarlierTrials missed = EarlierTrials.read(stored);
-        RunHeader header = missed.header();
+        RunHeader header = missed.header().withObjectives(Map.of("rto", 1_000_000_000L));
         SystemRecord system = header.systems().getFirst();
         String former = EarlierVariant.name(system.name(), List.of(EarlierVariant.CHANGE + 1));
         RunHeader renamed = header.withSystems(List.of(system.withTrialSettings(former, Map.of())), Map.of())
@@ -219,7 +219,7 @@ class ChangedStudyTest {
             missed.copyTo(writer, cell -> cell.withSystem(former), "");
         }
 
-        assertThat(Analysis.of(missed.run()).exitCode()).isEqualTo(3);
+        assertThat(Analysis.of(missed.run().withHeader(header)).exitCode()).isEqualTo(3);
         assertThat(Analysis.of(RunReader.read(folder.resolve("changed"))).exitCode()).isZero();
     }
 

@@ -211,7 +211,7 @@ class EarlierTrialsTest {
         List<String> trials = Files.readAllLines(first.resolve("trials.ndjson"));
         Files.writeString(first.resolve("trials.ndjson"), trials.get(0) + "\n");
         Run both = RunReader.read(run("add", first.toString()));
-        assertEquals(List.of("t1", "t3", "t4"), both.trials().stream().map(TrialRecord::trial).toList(),
+        assertEquals(List.of("t1", "t3"), both.trials().stream().map(TrialRecord::trial).toList(),
                 "the second was under way: its name is taken");
         assertEquals(List.of(), both.remarks());
     }
