@@ -72,6 +72,10 @@ public class MergeTest {
     private static Path edit(Path run, String parent, String key, String value) throws IOException {
         JsonNode header = JSON.readTree(run.resolve("run.json").toFile());
         ((ObjectNode) header.at(parent)).put(key, value);
+        if (key.equals("image")) {
+            ((ObjectNode) header.at(parent)).putArray("images").addObject().put("name", value).put("id", "")
+                    .put("substitute", false);
+        }
         JSON.writeValue(run.resolve("run.json").toFile(), header);
         return run;
     }
