@@ -36,7 +36,8 @@ class ContinuedRunTest {
 
     private Finished run(String... more) throws IOException {
         Map<String, String> properties = new HashMap<>(Map.of("cluster", "simulated", "regions", "us-eu-ap", "timeouts",
-                "800-1200", "suites", "TimeToLeader,WriteLatency,Revocation", "faults", "kill,cut-off", "trials", "3",
+                "1000-2000/100", "suites", "TimeToLeader,WriteLatency,Revocation", "faults", "kill,cut-off", "trials",
+                "3",
                 "client.rate", "1", "simulation", "off", "objective.enforce", "on", "seed", "1"));
         for (int i = 0; i < more.length; i += 2) {
             properties.put(more[i], more[i + 1]);
