@@ -180,7 +180,7 @@ public final class Settings {
     public static final Setting<List<Long>> DISTANCES = add(POOLED, DistanceChoices.setting(TRIAL));
     public static final Setting<Long> BUDGET = add(POOLED, Setting.of(TRIAL, "budget", "TIME", Parsers::duration)
             .refusedIn(CHAOS, NOT_IN_CHAOS).ignoredIn(SCENARIO)
-            .help("A [deadline](#time-budget) for the trials. The most important ones run first."));
+            .help("A [deadline](#time-budget) for the trials. The most important ones [run first](#order-of-trials)."));
     public static final Setting<Boolean> UNTIL_CONFIDENT = add(POOLED, Setting.flag(TRIAL, "until-confident")
             .refusedIn(CHAOS, NOT_IN_CHAOS).ignoredIn(SCENARIO)
             .help("[Adds trials](../guides/compare-systems.md#run-until-the-result-is-certain) until there is enough "
@@ -308,7 +308,8 @@ public final class Settings {
     public static final Setting<Path> ADD = add(POOLED, Setting.of(OUTPUT, "add", "DIR", Parsers::path)
             .refusedIn(CHAOS, "chaos mode" + NO_EARLIER_RUN).refusedIn(SCENARIO, "a scenario" + NO_EARLIER_RUN)
             .help("[Merges the results](../guides/compare-systems.md#add-more-trials) of an earlier run into this "
-                    + "run's report, to add trials or [systems](../guides/compare-systems.md#add-a-system)."));
+                    + "run's report, to [continue it](../guides/compare-systems.md#continue-a-stopped-run), or to "
+                    + "add trials or [systems](../guides/compare-systems.md#add-a-system)."));
     public static final Setting<Shard> SHARD = add(POOLED, TrialOptions.shard(OUTPUT, UNTIL_CONFIDENT, ADD));
     public static final Setting<List<Documented>> DOCUMENTED = add(POOLED, Setting
             .of(OUTPUT, "documented", "FILE", (name, text) -> DocumentedFile.read(Parsers.path(name, text)))

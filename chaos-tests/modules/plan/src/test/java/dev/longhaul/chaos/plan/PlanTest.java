@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.longhaul.chaos.input.RunProperties;
 import dev.longhaul.chaos.plan.Plan.CellPlan;
+import dev.longhaul.results.record.Reason;
 import dev.longhaul.results.record.RunHeader.LeftOut;
+import dev.longhaul.results.record.SkipCause;
 import dev.longhaul.results.record.TrialKind;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -81,7 +83,9 @@ class PlanTest {
                 """);
         CellPlan cell = cells(Map.of("regions", world.toString(), "timeouts", "150-300")).get(0);
         assertEquals(0, cell.count(TrialKind.WRITES));
-        assertEquals(List.of(new LeftOut(TrialKind.WRITES, 3, "the topology has no clients")), cell.never());
+        assertEquals(
+                List.of(new LeftOut(TrialKind.WRITES, 3, Reason.own("the topology has no clients"), SkipCause.OTHER)),
+                cell.never());
     }
 
     private static List<CellPlan> cells(Map<String, String> given) {

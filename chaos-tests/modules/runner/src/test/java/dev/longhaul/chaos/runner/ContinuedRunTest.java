@@ -97,7 +97,8 @@ class ContinuedRunTest {
         assertThat(run("suites", "TimeToLeader", "faults", "kill", "add", add, "seed", "2", "systems",
                 "longhaul,etcd").analysis().run().trials()).filteredOn(trial -> trial.kind() == TrialKind.KILL)
                 .map(trial -> trial.cell().system())
-                .containsExactly("longhaul", "longhaul", "longhaul", "etcd", "etcd", "etcd");
+                .containsExactly("longhaul", "longhaul", "longhaul", "timers-of-etcd", "timers-of-etcd",
+                        "timers-of-etcd");
     }
 
     /** The stored study also predates the cuts of two links of each cluster. */
