@@ -146,8 +146,11 @@ public final class Configuration {
         spent += nanos;
     }
 
-    /** Records the CPU time that one of its clusters used in a period under load. */
-    public void used(long cpuNanos, long period) {
+    /** Records the CPU time that a step used. A load check is lighter than a fault, so it can only raise the cost. */
+    public void used(Step step, long cpuNanos, long period) {
+        if (!step.isFault() && !(step.is(Stage.LOAD_CHECK) && cpuNanos > cores() * period)) {
+            return;
+        }
         cpu += cpuNanos;
         cpuPeriod += period;
     }

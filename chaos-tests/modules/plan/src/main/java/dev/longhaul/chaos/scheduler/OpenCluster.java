@@ -23,7 +23,7 @@ public final class OpenCluster {
     }
 
     /** A cluster without clients needs this share of the CPU time of a trial. */
-    private static final double IDLE_SHARE = 0.3;
+    private static final double IDLE_SHARE = 0.25;
 
     public final Configuration configuration;
     /** Its number among the clusters of its configuration, from 1. */
@@ -127,6 +127,10 @@ public final class OpenCluster {
 
     boolean is(State other) {
         return state == other;
+    }
+
+    boolean has(Stage stage) {
+        return step.filter(one -> one.is(stage)).isPresent();
     }
 
     boolean needsIdleHost() {

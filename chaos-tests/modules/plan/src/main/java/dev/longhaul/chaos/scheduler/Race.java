@@ -61,8 +61,12 @@ public record Race(List<Configuration> configurations, List<OpenCluster> cluster
         return clusters.stream().filter(one -> one.configuration == configuration && !one.is(State.CLOSING)).toList();
     }
 
+    /** A stopped candidate has its verdict, so the rest of its screening follows the verdicts of the others. */
     Rank rank(Configuration configuration, Step step) {
-        return step.rank().isAfter(Tier.SCREENING) && hasStopped(configuration) ? Rank.LAST : step.rank();
+        if (!step.rank().isAfter(Tier.FIRST_RESULT) || !hasStopped(configuration)) {
+            return step.rank();
+        }
+        return step.rank().isAfter(Tier.SCREENING) ? Rank.LAST : Rank.DETAIL;
     }
 
     /** Returns the configurations that may have clusters now. The built-in nodes wait for the products. */
@@ -134,7 +138,11 @@ public record Race(List<Configuration> configurations, List<OpenCluster> cluster
         return work(configuration, last, now) / Math.max(1, clustersOf(configuration).size());
     }
 
+    /** Returns the last tier of the plan whose steps have a {@link #rank} up to the given one. */
     private Tier horizon(Configuration configuration, Tier last) {
-        return last.compareTo(Tier.SCREENING) > 0 && hasStopped(configuration) ? Tier.SCREENING : last;
+        if (!hasStopped(configuration)) {
+            return last;
+        }
+        return last.compareTo(Tier.DETAIL) < 0 ? Tier.FIRST_RESULT : Tier.SCREENING;
     }
 }

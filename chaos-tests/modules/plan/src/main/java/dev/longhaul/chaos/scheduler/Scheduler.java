@@ -5,7 +5,6 @@ import dev.longhaul.chaos.plan.Rank;
 import dev.longhaul.chaos.plan.Rank.Tier;
 import dev.longhaul.chaos.plan.Step;
 import dev.longhaul.chaos.scheduler.OpenCluster.State;
-import dev.longhaul.chaos.scheduler.Result.Fact;
 import dev.longhaul.chaos.trial.TrialType.Stage;
 import dev.longhaul.chaos.trial.Trials;
 import java.util.ArrayList;
@@ -20,8 +19,6 @@ import java.util.stream.Stream;
  * nanoseconds since the run's origin. Not thread-safe.
  */
 public final class Scheduler {
-    /** A discard lowers the quota to this share. */
-    private static final double AFTER_DISCARD = 0.85;
     /** Clusters rest while their leaders move, so more can be open than can work. These are multiples of the quota. */
     private static final double OPEN_FOR_FIRST_CLUSTERS = 1.5;
     private static final double OPEN_FOR_FURTHER_CLUSTERS = 1.2;
@@ -32,8 +29,8 @@ public final class Scheduler {
     private final List<OpenCluster> clusters = new ArrayList<>();
     private final Race race;
     private final long deadline;
-    private Capacity capacity;
-    private long lowered = Long.MIN_VALUE;
+    private final Capacity capacity;
+    private Quota quota;
     private long now;
 
     /** @param deadline when the time budget or a chaos run ends; {@link Long#MAX_VALUE} for none */
@@ -45,6 +42,7 @@ public final class Scheduler {
         this.configurations = configurations;
         this.capacity = capacity;
         this.deadline = deadline;
+        quota = new Quota(capacity.quota(), capacity.quota(), Long.MIN_VALUE);
         race = new Race(configurations, clusters);
     }
 
@@ -60,6 +58,7 @@ public final class Scheduler {
     public Scheduler copy(long otherDeadline) {
         Scheduler copy = new Scheduler(configurations.stream().map(Configuration::copy).toList(), capacity,
                 otherDeadline);
+        copy.quota = quota;
         clusters.forEach(one -> copy.clusters
                 .add(one.copy(copy.configurations.get(configurations.indexOf(one.configuration)))));
         return copy;
@@ -125,12 +124,17 @@ public final class Scheduler {
         }
     }
 
-    /** One cluster of a configuration measures the other distances, and can then do nothing else. */
+    /**
+     * One cluster of a configuration measures the other distances, and can then do nothing else. The first write
+     * latency belongs to the cluster that checks the load, so that each candidate has its leader in the worst region.
+     */
     private Stream<Step> offered(OpenCluster cluster) {
-        boolean anotherDoes = race.clustersOf(cluster.configuration).stream().anyMatch(other -> other != cluster
-                && (other.stretched || other.step.filter(step -> step.is(Stage.DISTANCE)).isPresent()));
-        return race.free(cluster.configuration)
-                .filter(step -> step.is(Stage.DISTANCE) ? !anotherDoes : !cluster.stretched);
+        List<OpenCluster> others = race.clustersOf(cluster.configuration).stream().filter(one -> one != cluster)
+                .toList();
+        boolean distancesTaken = others.stream().anyMatch(other -> other.stretched || other.has(Stage.DISTANCE));
+        boolean latencyTaken = others.stream().anyMatch(other -> other.has(Stage.LOAD_CHECK));
+        return race.free(cluster.configuration).filter(step -> !(latencyTaken && step.is(Stage.WRITE_LATENCY)))
+                .filter(step -> step.is(Stage.DISTANCE) ? !distancesTaken : !cluster.stretched);
     }
 
     private boolean isWornOut(OpenCluster cluster, Step step) {
@@ -186,7 +190,7 @@ public final class Scheduler {
     /** Returns whether higher costs or a lower quota have left more clusters open than can work. */
     private boolean isSurplus(OpenCluster cluster) {
         double others = committed(one -> one != cluster && !one.is(State.CLOSING));
-        return others > capacity.quota() * OPEN_FOR_FURTHER_CLUSTERS && !cluster.stretched;
+        return others > quota.cores() * OPEN_FOR_FURTHER_CLUSTERS && !cluster.stretched;
     }
 
     /** Starts the ready steps that fit, by their rank, and then the one whose configuration has the most time left. */
@@ -232,7 +236,7 @@ public final class Scheduler {
     /** A cluster that is larger than the quota works while no other one does. */
     private boolean fits(double moreCores) {
         return clusters.stream().noneMatch(OpenCluster::works)
-                || clusters.stream().mapToDouble(OpenCluster::load).sum() + moreCores <= capacity.quota();
+                || clusters.stream().mapToDouble(OpenCluster::load).sum() + moreCores <= quota.cores();
     }
 
     /** Opens the first cluster of configurations, or further ones, in the same order as their steps would start. */
@@ -265,7 +269,9 @@ public final class Scheduler {
         boolean disturbs = clusters.stream().anyMatch(other -> other.needsIdleHost()
                 ? (other.is(State.READY) || !joinsWindow) && !rank(other).yieldsTo(rank)
                 : other.is(State.READY) && (!first || rank.yieldsTo(rank(other))));
-        return !disturbs && !mustYield(configuration, step, !first);
+        boolean takesRoom = isSpare(configuration, step)
+                && race.current().stream().anyMatch(other -> wantsCluster(other) && rank.yieldsTo(nextRank(other)));
+        return !disturbs && !takesRoom && !mustYield(configuration, step, !first);
     }
 
     /** A configuration wants a cluster for its next step, and further ones while they save more than they cost. */
@@ -294,7 +300,7 @@ public final class Scheduler {
         double multiple = race.clustersOf(configuration).isEmpty()
                 ? OPEN_FOR_FIRST_CLUSTERS
                 : OPEN_FOR_FURTHER_CLUSTERS;
-        double limit = capacity.quota() * (configuration.footprint.reserved() ? 1 : multiple);
+        double limit = quota.cores() * (configuration.footprint.reserved() ? 1 : multiple);
         return open == 0 || open < capacity.clusters() && committed(staying) + configuration.cores() <= limit;
     }
 
@@ -340,14 +346,11 @@ public final class Scheduler {
         return found.isPresent();
     }
 
-    /** Takes the result of the trial that a cluster has run. Trials that met the same overload lower the quota once. */
+    /** Takes the result of the trial that a cluster has run. */
     public void finish(OpenCluster cluster, Result.Trial trial, long time) {
         cluster.configuration.took(trial.step(), cluster.preparation + time - cluster.since);
         cluster.configuration.accept(trial);
-        if (trial.cause().starved() && trial.has(Fact.SHARED_HOST) && cluster.since >= lowered) {
-            capacity = new Capacity(capacity.quota() * AFTER_DISCARD, capacity.clusters(), capacity.simulated());
-            lowered = time;
-        }
+        quota = quota.after(trial, cluster.since, time);
     }
 
     public void closed(OpenCluster cluster) {
@@ -359,8 +362,8 @@ public final class Scheduler {
         configurations.forEach(configuration -> configuration.outOfTime = true);
     }
 
-    public void limitTo(int mostClusters) {
-        capacity = capacity.limitedTo(mostClusters);
+    Quota quota() {
+        return quota;
     }
 
     public Race race() {

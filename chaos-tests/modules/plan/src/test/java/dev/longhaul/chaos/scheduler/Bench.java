@@ -42,6 +42,7 @@ final class Bench implements VirtualRun.Model {
     double busiest;
     int mostOpen;
     long verdicts;
+    double lowestQuota = Double.POSITIVE_INFINITY;
 
     private final Map<String, Integer> used = new HashMap<>();
     private final Map<OpenCluster, Boolean> shared = new HashMap<>();
@@ -109,6 +110,7 @@ final class Bench implements VirtualRun.Model {
         for (boolean goesOn = true; goesOn;) {
             boolean awaited = race.awaitsVerdictsOfProducts();
             goesOn = run.advance();
+            lowestQuota = Math.min(lowestQuota, scheduler.quota().cores());
             verdicts = awaited ? run.now() : verdicts;
         }
         return run.now();
@@ -148,7 +150,8 @@ final class Bench implements VirtualRun.Model {
         Step step = cluster.step();
         String system = cluster.configuration.plan().cell().system();
         Ran trial = new Ran(system, cluster.number, step, cluster.since, now, shared.get(cluster), true);
-        cores.ifPresent(each -> cluster.configuration.used((long) (each * (now - cluster.since)), now - cluster.since));
+        cores.ifPresent(
+                each -> cluster.configuration.used(step, (long) (each * (now - cluster.since)), now - cluster.since));
         if (step.isFault() && trial.shared() && overloaded.test(trial)) {
             ran.add(new Ran(system, cluster.number, step, cluster.since, now, true, false));
             running.finish(cluster, new Result.Trial(step, TrialCause.CROWDED, Outcome.OK,

@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -66,6 +67,15 @@ class SchedulerTest {
                 .allMatch(one -> one.from() >= bench.ran.get(5).to());
         assertThat(bench.ran).filteredOn(one -> one.step().rank().equals(Rank.SECOND_WINDOW)).hasSize(5)
                 .allMatch(one -> one.from() >= bench.verdicts);
+    }
+
+    @Test
+    void theClusterThatChecksTheLoadMeasuresTheFirstWriteLatency() throws IOException {
+        Bench bench = study(16);
+        bench.run();
+
+        assertThat(bench.ran.subList(0, 6)).map(one -> one.system() + one.cluster()).hasSize(6)
+                .satisfies(clusters -> assertThat(Set.copyOf(clusters)).hasSize(3));
     }
 
     @Test
@@ -147,7 +157,8 @@ class SchedulerTest {
         bench.run();
 
         assertThat(bench.ran).filteredOn(one -> !one.valid()).hasSizeGreaterThan(1);
-        assertThat(bench.scheduler.capacity().quota()).isCloseTo(0.85 * 1.4, within(0.001));
+        assertThat(bench.lowestQuota).isCloseTo(0.85 * 1.4, within(0.001));
+        assertThat(bench.scheduler.quota().cores()).isEqualTo(1.4);
         assertThat(bench.ran).filteredOn(one -> one.step().attempt() > 0).noneMatch(one -> one.step().alone());
         assertThat(bench.ranWholePlan()).isTrue();
     }

@@ -119,8 +119,8 @@ class Dispatcher {
     /** Records the trials that the run leaves out: those of stopped candidates, and those that lacked time. */
     synchronized void skipRest(TrialLog log) {
         Map<Configuration, Skip> reasons = new LinkedHashMap<>();
-        race.configurations().stream().filter(one -> !one.plan().rounds().endless())
-                .forEach(one -> reasons.put(one, race.hasStopped(one) ? Skip.RULED_OUT : Skip.NO_TIME));
+        race.configurations().stream().filter(one -> !one.isEndless()).forEach(one -> reasons.put(one,
+                race.hasStopped(one) && race.trialsLeft(one).isEmpty() ? Skip.RULED_OUT : Skip.NO_TIME));
         reasons.forEach((configuration, why) -> configuration.accept(new Result.Ended(why)));
         report(log);
     }

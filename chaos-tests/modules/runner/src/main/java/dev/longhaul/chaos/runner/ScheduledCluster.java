@@ -135,7 +135,7 @@ final class ScheduledCluster {
 
     void used(long cpuNanos, long period) {
         synchronized (dispatcher) {
-            configuration.used(cpuNanos, period);
+            configuration.used(cluster.step(), cpuNanos, period);
         }
     }
 

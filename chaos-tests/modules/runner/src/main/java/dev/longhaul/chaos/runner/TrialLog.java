@@ -199,7 +199,7 @@ final class TrialLog {
     }
 
     void stopped(Cell cell) {
-        console.line(name(cell) + ": ruled out. It finishes its screening, and then gets only spare capacity.");
+        console.line(name(cell) + ": ruled out. The other candidates now go first.");
     }
 
     /** Records that planned trials will not run, and why. */

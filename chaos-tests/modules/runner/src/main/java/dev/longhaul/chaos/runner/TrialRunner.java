@@ -221,7 +221,7 @@ final class TrialRunner {
         }
         // Unless the user fixed their number, the clusters make room for the load.
         int clusters = plan.settings().find(Settings.CONCURRENCY).orElse(1L).intValue();
-        SustainedLoad found = measured("", true, () -> search.run(cell, clusters));
+        SustainedLoad found = measured("", () -> search.run(cell, clusters));
         settle(found);
         reportFindings();
         afterLoadCheck = true;
@@ -236,12 +236,8 @@ final class TrialRunner {
         }
     }
 
-    /**
-     * Runs a trial or the load check, and records its CPU time.
-     *
-     * @param underLoad whether it is typical of the faults, whose cost the scheduler needs
-     */
-    private <T> T measured(String trial, boolean underLoad, Supplier<T> work) {
+    /** Runs a trial or the load check, and records its CPU time. */
+    private <T> T measured(String trial, Supplier<T> work) {
         long begun = cluster.now();
         OptionalLong before = cpuTime.apply(cluster.id());
         T result = work.get();
@@ -249,9 +245,7 @@ final class TrialRunner {
         if (before.isPresent() && after.isPresent()) {
             long used = after.getAsLong() - before.getAsLong();
             recorder.accept(new Measurement.TrialCost(begun, cluster.id(), trial, used, cluster.now() - begun));
-            if (underLoad) {
-                scheduled.used(used, cluster.now() - begun);
-            }
+            scheduled.used(used, cluster.now() - begun);
         }
         return result;
     }
@@ -287,7 +281,7 @@ final class TrialRunner {
             }
             Trial trial = type.create(new TrialType.Request(trials, name, index, scheduled.opened(), recorder.lastUp(),
                     revocation, schedule, recorder));
-            result = measured(name, step.isFault(), () -> trial.run(cluster, streams));
+            result = measured(name, () -> trial.run(cluster, streams));
             confirmLeaderDetection(type, result);
         } finally {
             cluster.trial("");

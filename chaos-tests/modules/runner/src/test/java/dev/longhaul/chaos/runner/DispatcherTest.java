@@ -37,6 +37,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The scheduler on real threads, with trials that take no time. */
 class DispatcherTest {
@@ -119,10 +121,11 @@ class DispatcherTest {
         assertEveryTrialIsAccountedFor(log);
     }
 
-    @Test
-    void theTrialsOfAStoppedCandidateAndThoseAfterTheDeadlineAreSkippedForTheirOwnReasons() throws Exception {
-        config = new RunProperties(Map.of("deployments", "stretched,stretched-tuned", "budget", "30m")).decision(1);
-        deadline = 30 * 60 * Trials.SECOND;
+    @ParameterizedTest
+    @CsvSource({"600, RULED_OUT", "6, NO_TIME"})
+    void aStoppedCandidateLacksTimeOnlyIfItsScreeningIsUnfinished(int minutes, SkipCause cause) throws Exception {
+        config = new RunProperties(Map.of("deployments", "stretched,stretched-tuned")).decision(1);
+        deadline = minutes * 60 * Trials.SECOND;
 
         TrialLog log = run(cluster -> drain(cluster, step -> {
             clock.addAndGet(step.length());
@@ -131,9 +134,8 @@ class DispatcherTest {
             }
         }));
 
-        log.leftOut().forEach((cell, left) -> assertThat(left).map(LeftOut::cause)
-                .containsOnly(cell.system().equals("stretched-tuned") ? SkipCause.RULED_OUT : SkipCause.NO_TIME));
-        assertThat(skipped(log)).map(LeftOut::cause).contains(SkipCause.RULED_OUT, SkipCause.NO_TIME);
+        assertThat(skipped(log)).map(LeftOut::cause).containsOnly(cause);
+        assertThat(log.leftOut().keySet()).map(Cell::system).contains("stretched-tuned");
         assertThat(verdicts).hasValue(1);
         assertEveryTrialIsAccountedFor(log);
     }
