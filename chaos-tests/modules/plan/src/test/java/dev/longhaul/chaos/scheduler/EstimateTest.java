@@ -4,13 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
 import dev.longhaul.chaos.container.EngineException;
+import dev.longhaul.chaos.container.EngineSize;
 import dev.longhaul.chaos.container.compose.ComposeCli;
 import dev.longhaul.chaos.input.RunProperties;
-import dev.longhaul.chaos.input.Study;
 import dev.longhaul.chaos.plan.Plan;
 import dev.longhaul.chaos.trial.Trials;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Assumptions;
@@ -30,11 +29,16 @@ class EstimateTest {
 
     @Test
     void theExampleStudyReachesItsMilestonesAsExpected(@TempDir Path folder) throws IOException {
-        Path study = Files.writeString(folder.resolve("study.yaml"), Study.example());
-        Estimate estimate = estimate(Map.of("study", study.toString()));
+        Plan plan = Bench.exampleStudy(folder);
+        Scheduler scheduler = new Scheduler(plan, Capacity.of(plan, new EngineSize(2, 8L << 30)), Long.MAX_VALUE);
+        // In the real run, its first fault ruled PostgreSQL out.
+        scheduler.race().configurations().getLast().accept(new Result.RuledOut());
 
-        assertTakes(estimate.verdicts(), 40, 11);
-        assertTakes(estimate.siteLosses(), 4, 11);
+        Estimate estimate = Estimate.of(scheduler, 0, Long.MAX_VALUE);
+
+        assertTakes(Estimate.of(plan).siteLosses(), 5, 9);
+        assertTakes(estimate.verdicts(), 11, 39);
+        assertTakes(estimate.whole(), 28, 35);
     }
 
     @Tag("long")

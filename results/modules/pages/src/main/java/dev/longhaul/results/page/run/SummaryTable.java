@@ -151,7 +151,7 @@ public final class SummaryTable {
             return verdict.note("Recommended");
         }
         if (facts.evaluation().wasStopped(product.cell())) {
-            return verdict.note("Ruled out; testing stopped").terse("(stopped)");
+            return verdict.note("Ruled out; testing stopped").terse(" (stopped)");
         }
         // Products have a list of reasons below the table.
         boolean explained = facts.comparesTimeouts() && status != Status.CONTROL
