@@ -287,11 +287,13 @@ public final class Scheduler {
         boolean divisible = configuration.footprint.replaceable() && !configuration.isEndless()
                 && !configuration.plan().types(Stage.FAILOVER).isEmpty() && !isSpare(configuration, next.get());
         Tier last = next.get().rank().isAfter(Tier.REQUIRED) ? Tier.REPEAT : Tier.REQUIRED;
-        long withoutStep = own.stream().filter(one -> one.step.isEmpty()).count();
-        long free = race.free(configuration).filter(step -> !step.is(Stage.DISTANCE)
-                && !race.rank(configuration, step).isAfter(last)).limit(withoutStep + 1).count();
-        long share = race.work(configuration, last, now) / (own.size() + 1);
-        return divisible && free > withoutStep && share >= Math.max(WORTH_A_CLUSTER, configuration.opening());
+        // A step that needs an idle host gains nothing from another cluster.
+        long available = own.stream().filter(one -> one.step.isEmpty() || one.needsIdleHost()).count();
+        long free = race.free(configuration).filter(step -> !step.alone() && !step.is(Stage.DISTANCE))
+                .filter(step -> !race.rank(configuration, step).isAfter(last)).limit(available + 1).count();
+        long loadCheck = configuration.loadCheck().map(configuration::duration).orElse(0L);
+        long share = (race.work(configuration, last, now) - loadCheck) / (own.size() + 1);
+        return divisible && free > available && share >= Math.max(WORTH_A_CLUSTER, configuration.opening());
     }
 
     /** Returns whether a cluster of this configuration may be open beside some of the others. */

@@ -7,7 +7,9 @@ import dev.longhaul.chaos.plan.Plan;
 import dev.longhaul.chaos.plan.Plan.CellPlan;
 import dev.longhaul.chaos.trial.Trials;
 import dev.longhaul.results.record.FillRecord;
+import dev.longhaul.results.record.Reason;
 import dev.longhaul.results.record.RunHeader.LeftOut;
+import dev.longhaul.results.record.SkipCause;
 import dev.longhaul.results.record.TrialKind;
 import java.util.List;
 import java.util.Map;
@@ -61,7 +63,8 @@ class FillChoicesTest {
     @Test
     void aSystemWithoutAProcedureSkipsItsTrialWithAReason() {
         assertThat(Plan.of(config("systems=vault fill=1MB+mounts=3")).cells().get(0).never()).contains(new LeftOut(
-                TrialKind.REPLACE, 1, "the descriptor of vault has no procedure under 'snapshots.replace'"));
+                TrialKind.REPLACE, 1, Reason.own("the descriptor of vault has no procedure under 'snapshots.replace'"),
+                SkipCause.OTHER));
     }
 
     @ParameterizedTest

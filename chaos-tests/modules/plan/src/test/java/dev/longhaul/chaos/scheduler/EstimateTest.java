@@ -54,6 +54,16 @@ class EstimateTest {
                 41);
     }
 
+    @Test
+    void aLoadCheckIsNoReasonForASecondCluster() {
+        assumeCompose();
+        Plan plan = Plan
+                .of(new RunProperties(Map.of("systems", "compose/valkey/longhaul.yaml", "suites", "TimeToLeader",
+                        "faults", "kill", "trials", "1")).run(1));
+
+        assertThat(Estimate.of(plan).clusters()).isEqualTo(1);
+    }
+
     private static void assumeCompose() {
         try {
             ComposeCli.find();
