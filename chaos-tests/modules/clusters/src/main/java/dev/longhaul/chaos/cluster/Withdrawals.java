@@ -34,7 +34,9 @@ public final class Withdrawals implements AutoCloseable {
     private final LongSupplier now;
     private final Journal journal;
     private final List<Thread> users = new ArrayList<>();
-    private final Map<Place, Answer> latest = new ConcurrentHashMap<>();
+    private final Map<Place, Access> latest = new ConcurrentHashMap<>();
+    /** When the last revocation was acknowledged. */
+    private volatile long withdrawn;
     private volatile boolean closed;
 
     public Withdrawals(String name, String cluster, World world, List<Withdrawable> things, LongSupplier now,
@@ -107,9 +109,11 @@ public final class Withdrawals implements AutoCloseable {
                 if (closed) {
                     return;
                 }
-                journal.publish(new Access(t, cluster, journal.trial(), named(place.thing()),
-                        world.nodes().get(place.node()), place.node(), now.getAsLong(), answer));
-                boolean settled = latest.put(place, answer) == answer && answer != Answer.HONOURED;
+                Access access = new Access(t, cluster, journal.trial(), named(place.thing()),
+                        world.nodes().get(place.node()), place.node(), now.getAsLong(), answer);
+                journal.publish(access);
+                Access before = latest.put(place, access);
+                boolean settled = before != null && before.answer() == answer && answer != Answer.HONOURED;
                 Thread.sleep(settled ? SETTLED_PAUSE_MILLIS : PAUSE_MILLIS);
             }
         } catch (InterruptedException over) {
@@ -134,13 +138,15 @@ public final class Withdrawals implements AutoCloseable {
             }
             journal.publish(new Access(t, cluster, journal.trial(), named(thing), world.nodes().get(asked.get()),
                     asked.get(), now.getAsLong(), Answer.WITHDRAWN));
+            withdrawn = now.getAsLong();
         }
         return true;
     }
 
-    /** Whether no node honours anything any more, as far as they answer. */
+    /** Whether no node honours anything any more, as far as they answer. Only uses after the revocation count. */
     public boolean over() {
-        return latest.size() == things.size() * serving().size() && !latest.containsValue(Answer.HONOURED);
+        return latest.size() == things.size() * serving().size() && latest.values().stream()
+                .allMatch(use -> use.t() >= withdrawn && use.answer() != Answer.HONOURED);
     }
 
     /** Ends all use. */

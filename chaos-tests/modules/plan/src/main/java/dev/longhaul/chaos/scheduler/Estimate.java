@@ -2,6 +2,7 @@ package dev.longhaul.chaos.scheduler;
 
 import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.container.EngineSize;
+import dev.longhaul.chaos.input.Mode;
 import dev.longhaul.chaos.input.RunConfig;
 import dev.longhaul.chaos.input.Settings;
 import dev.longhaul.chaos.plan.Plan;
@@ -85,7 +86,9 @@ public record Estimate(long siteLosses, long verdicts, long whole, int clusters)
         String property = plan.endless() ? "-Dfor" : "-Dbudget";
         return Optional.of("The time (" + Numbers.duration(config.budget()) + ") is too short: a verdict"
                 + (plan.cells().size() == 1 ? "" : " on all " + plan.cells().size() + " configurations")
-                + " takes about " + Numbers.duration(least) + " on two cores. Increase " + property
+                + " takes about " + Numbers.duration(least) + " on two cores"
+                + (config.values().isIn(Mode.DECISION) && plan.cells().size() > 1 ? " if none is ruled out" : "")
+                + ". Increase " + property
                 + ", or select fewer systems, topologies, timeouts or suites.");
     }
 }
