@@ -30,7 +30,7 @@ public record Estimate(long siteLosses, long verdicts, long whole, int clusters)
     public static Estimate of(Scheduler scheduler, long now, long deadline) {
         Scheduler copy = scheduler.copy(deadline);
         Race race = copy.race();
-        List<Configuration> products = race.configurations().stream().filter(one -> !one.footprint.warmsUp()).toList();
+        List<Configuration> products = race.products();
         List<Configuration> judged = products.isEmpty() ? race.configurations() : products;
         VirtualRun run = new VirtualRun(copy, new VirtualRun.Model() {
         }, now);

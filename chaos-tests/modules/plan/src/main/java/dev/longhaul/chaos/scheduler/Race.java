@@ -19,8 +19,8 @@ import java.util.stream.Stream;
 public record Race(List<Configuration> configurations, List<OpenCluster> clusters) {
 
     /**
-     * Returns whether a candidate is ruled out while another one in its topology can still win. A shard sees too
-     * little to tell, and a user who chose the number of trials gets them.
+     * Returns whether a candidate is ruled out while another one in its topology can still win. It still runs, at a
+     * lower {@link #rank}. A shard sees too little to tell, and a user who chose the number of trials gets them.
      */
     public boolean hasStopped(Configuration candidate) {
         SettingValues settings = candidate.plan().settings();
@@ -71,9 +71,20 @@ public record Race(List<Configuration> configurations, List<OpenCluster> cluster
 
     /** Returns the configurations that may have clusters now. The built-in nodes wait for the products. */
     List<Configuration> current() {
-        boolean productsRemain = configurations.stream().anyMatch(one -> !one.footprint.warmsUp()
-                && (lacks(one, Tier.REPEAT) || clusters.stream().anyMatch(open -> open.configuration == one)));
-        return configurations.stream().filter(one -> one.footprint.warmsUp() != productsRemain).toList();
+        List<Configuration> products = products();
+        if (products.stream().anyMatch(one -> lacks(one, Tier.REPEAT) || hasCluster(one))) {
+            return products;
+        }
+        return configurations.stream().filter(one -> one.footprint.warmsUp()).toList();
+    }
+
+    /** Returns the configurations whose restarts need no warm-up. Only the built-in nodes need one. */
+    List<Configuration> products() {
+        return configurations.stream().filter(one -> !one.footprint.warmsUp()).toList();
+    }
+
+    private boolean hasCluster(Configuration configuration) {
+        return clusters.stream().anyMatch(one -> one.configuration == configuration);
     }
 
     /** Returns whether a configuration will still run a step up to a tier, other than on spare capacity. */
@@ -82,6 +93,7 @@ public record Race(List<Configuration> configurations, List<OpenCluster> cluster
         if (configuration.outOfTime) {
             return clustersOf(configuration).stream().anyMatch(one -> one.step.filter(inTier).isPresent());
         }
+        // The steps are sorted by rank, except for a leading cold start.
         return configuration.agenda().wanted().stream().limit(2).anyMatch(inTier);
     }
 
@@ -91,12 +103,12 @@ public record Race(List<Configuration> configurations, List<OpenCluster> cluster
     }
 
     public boolean awaitsVerdictsOfProducts() {
-        return configurations.stream().anyMatch(one -> !one.footprint.warmsUp() && lacks(one, Tier.REQUIRED));
+        return products().stream().anyMatch(one -> lacks(one, Tier.REQUIRED));
     }
 
     /** Returns whether a configuration has no cluster, and will get none. */
     public boolean isOver(Configuration configuration) {
-        return next(configuration).isEmpty() && clusters.stream().noneMatch(one -> one.configuration == configuration);
+        return next(configuration).isEmpty() && !hasCluster(configuration);
     }
 
     /** Returns whether any step will still run, other than on spare capacity. */
@@ -138,7 +150,7 @@ public record Race(List<Configuration> configurations, List<OpenCluster> cluster
         return work(configuration, last, now) / Math.max(1, clustersOf(configuration).size());
     }
 
-    /** Returns the last tier of the plan whose steps have a {@link #rank} up to the given one. */
+    /** The inverse of {@link #rank}: returns the last planned tier whose steps now rank up to the given one. */
     private Tier horizon(Configuration configuration, Tier last) {
         if (!hasStopped(configuration)) {
             return last;

@@ -29,7 +29,7 @@ record Repeats(Agenda agenda, Result.Trial trial) {
         // Other clusters are the most likely cause of a second discard.
         boolean alone = discarded && step.attempt() > 0 && trial.has(Fact.SHARED_HOST) && !step.alone();
         boolean mayRepeat = step.attempt() == 0 || alone;
-        boolean needed = discarded ? isWorthReplacing() : lacksPrecision();
+        boolean needed = discarded ? isWorthReplacing() : needsBetterSample();
         if (!trial.has(Fact.LOWERED_LOAD) && !(mayRepeat && needed)) {
             return Optional.empty();
         }
@@ -63,14 +63,17 @@ record Repeats(Agenda agenda, Result.Trial trial) {
     }
 
     /** An existing cluster gets no fault just for precision, and a small sample needs only one precise trial. */
-    private boolean lacksPrecision() {
+    private boolean needsBetterSample() {
         Step step = trial.step();
         if (!step.isFault() || step.is(Stage.ROLE_FAULT) || !trial.has(Fact.INJECTED)
                 || agenda.plan().settings().has(Settings.INSTALLATION)) {
             return false;
         }
-        if (trial.has(Fact.MISSED_REGION) || trial.has(Fact.PRECISE)) {
-            return trial.has(Fact.MISSED_REGION);
+        if (trial.has(Fact.MISSED_REGION)) {
+            return true;
+        }
+        if (trial.has(Fact.PRECISE)) {
+            return false;
         }
         boolean isLast = agenda.wanted().stream().noneMatch(other -> other.isCounted() && other.kind() == step.kind());
         return agenda.isLargeSample(step.kind()) || isLast && !agenda.hasTimed(step.kind()::equals);

@@ -71,9 +71,9 @@ public final class Scheduler {
         inState(State.READY).stream().filter(this::mustReturnStep).forEach(cluster -> cluster.ask(now));
         inState(State.ASKING).forEach(this::assign);
         if (inState(State.RUNNING).stream().noneMatch(OpenCluster::needsIdleHost)) {
-            openClusters(true);
+            openClusters(one -> race.clustersOf(one).isEmpty());
             startSteps();
-            openClusters(false);
+            openClusters(one -> !race.clustersOf(one).isEmpty());
         }
     }
 
@@ -142,7 +142,7 @@ public final class Scheduler {
                 && cluster.failovers >= cluster.configuration.footprint.maxFailovers();
     }
 
-    /** Until the verdicts, details and repeats get only spare capacity. A stopped candidate never gets more. */
+    /** The last rank always gets only spare capacity. So do details and repeats, until the verdicts. */
     private boolean isSpare(Configuration configuration, Step step) {
         Rank rank = race.rank(configuration, step);
         return rank.equals(Rank.LAST) || rank.isAfter(Tier.REQUIRED) && !capacity.simulated()
@@ -239,14 +239,13 @@ public final class Scheduler {
                 || clusters.stream().mapToDouble(OpenCluster::load).sum() + moreCores <= quota.cores();
     }
 
-    /** Opens the first cluster of configurations, or further ones, in the same order as their steps would start. */
-    private void openClusters(boolean first) {
+    /** Opens clusters for the chosen configurations, in the same order as their steps would start. */
+    private void openClusters(Predicate<Configuration> chosen) {
         Comparator<Configuration> urgency = capacity.simulated()
                 ? Comparator.comparingInt(configurations::indexOf)
                 : Comparator.comparing(this::nextRank).thenComparingLong(one -> -timeLeft(one));
         while (clusters.size() < capacity.clusters()) {
-            Optional<Configuration> next = race.current().stream()
-                    .filter(one -> race.clustersOf(one).isEmpty() == first && mayOpen(one, first)).min(urgency);
+            Optional<Configuration> next = race.current().stream().filter(chosen).filter(this::mayOpen).min(urgency);
             if (next.isEmpty()) {
                 return;
             }
@@ -258,20 +257,26 @@ public final class Scheduler {
         }
     }
 
-    private boolean mayOpen(Configuration configuration, boolean first) {
+    private boolean mayOpen(Configuration configuration) {
         if (!wantsCluster(configuration) || !hasRoom(configuration, _ -> true) || !fits(configuration.cores())) {
             return false;
         }
         Step step = race.next(configuration).orElseThrow();
         Rank rank = race.rank(configuration, step);
-        // A start would delay a window, and is no reason to keep a step of the same tier waiting.
-        boolean joinsWindow = first && step.alone();
-        boolean disturbs = clusters.stream().anyMatch(other -> other.needsIdleHost()
-                ? (other.is(State.READY) || !joinsWindow) && !rank(other).yieldsTo(rank)
-                : other.is(State.READY) && (!first || rank.yieldsTo(rank(other))));
+        boolean first = race.clustersOf(configuration).isEmpty();
+        boolean disturbs = clusters.stream().anyMatch(other -> disturbs(other, rank, first, first && step.alone()));
         boolean takesRoom = isSpare(configuration, step)
                 && race.current().stream().anyMatch(other -> wantsCluster(other) && rank.yieldsTo(nextRank(other)));
         return !disturbs && !takesRoom && !mustYield(configuration, step, !first);
+    }
+
+    /** Returns whether opening a cluster would delay another one's idle window, or overtake its ready step. */
+    private boolean disturbs(OpenCluster other, Rank rank, boolean first, boolean joinsWindow) {
+        if (other.needsIdleHost()) {
+            boolean delaysWindow = other.is(State.READY) || !joinsWindow;
+            return delaysWindow && !rank(other).yieldsTo(rank);
+        }
+        return other.is(State.READY) && (!first || rank.yieldsTo(rank(other)));
     }
 
     /** A configuration wants a cluster for its next step, and further ones while they save more than they cost. */
