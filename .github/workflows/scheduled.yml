@@ -50,6 +50,13 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
+      # The build refuses the runners' Maven 3.9, which can still fetch its successor.
+      - name: Install Maven 3.10
+        working-directory: ${{ runner.temp }}
+        run: |
+          mvn -B -q dependency:copy -Dartifact=org.apache.maven:apache-maven:3.10.3:tar.gz:bin -DoutputDirectory=.
+          tar -xzf apache-maven-3.10.3-bin.tar.gz
+          echo "$PWD/apache-maven-3.10.3/bin" >>"$GITHUB_PATH"
       - run: .ci/full ${{ matrix.part }}
         env:
           OFFICIAL_IMAGES: "true"

@@ -1,4 +1,4 @@
-"""Example client program for the built-in node. It needs Python 3.9.
+"""Example client program for the built-in node. It needs Python 3.15.
 
 For another product, replace Store. The rest implements the protocol in docs/reference/descriptor.md.
 """
@@ -10,7 +10,7 @@ import select
 import sys
 import threading
 from concurrent.futures import ThreadPoolExecutor
-from typing import Any, Optional
+from typing import Any
 
 Answer = dict[str, Any]
 
@@ -56,8 +56,8 @@ class Store:
             return {"is": "not_leader", "leader": leader if leader >= 0 else None}
         return {"is": "refused" if 400 <= response.status < 500 else "unknown"}
 
-    def ask(self, node: int, seconds: float, method: str, path: str, body: Optional[str] = None,
-            headers: Optional[dict[str, str]] = None) -> tuple[http.client.HTTPResponse, str]:
+    def ask(self, node: int, seconds: float, method: str, path: str, body: str | None = None,
+            headers: dict[str, str] | None = None) -> tuple[http.client.HTTPResponse, str]:
         connection = self.connection(node, seconds)
         try:
             connection.request(method, path, body and body.encode(), headers or {})

@@ -1,6 +1,6 @@
 module vendorclients
 
-go 1.26.0
+go 1.27.0
 
 require (
 	github.com/openbao/openbao/api/v2 v2.7.1
