@@ -271,6 +271,7 @@ public final class OlderLines {
             older.putIfAbsent("descriptor", older.textNode(""));
             older.putIfAbsent("sysctls", older.objectNode());
             older.putIfAbsent("trial_settings", older.objectNode());
+            older.putIfAbsent("product_settings", older.objectNode());
             older.putIfAbsent("kernel", older.objectNode());
             older.putIfAbsent("services", older.arrayNode());
             older.putIfAbsent("companions", older.arrayNode());

@@ -154,6 +154,11 @@ public record RunHeader(int format, String id, String startedAt, String command,
         return systems.stream().filter(one -> one.name().equals(cell.system())).findFirst();
     }
 
+    /** Returns a configuration's chosen and non-default settings; none in older runs. */
+    public List<SystemRecord.Setting> settings(Cell cell) {
+        return system(cell).map(system -> system.productSettings().get(cell.timeouts().label())).orElse(List.of());
+    }
+
     /** Returns the header with the backend, host and settings of the run that measured a configuration. */
     public RunHeader of(Cell cell) {
         return origins.isEmpty() ? this : Origin.latest(this, List.of(cell.system())).orElse(this);

@@ -1,5 +1,6 @@
 package dev.longhaul.results.record;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.Collections;
 import java.util.List;
@@ -36,6 +37,7 @@ import java.util.stream.Collectors;
  * @param followerLinks whether those include links that do not end at the leader's site; false in older runs
  * @param disabled the features that its descriptor is known to lack; empty in older runs
  * @param images those of its nodes and supporting processes; none unless Longhaul started containers
+ * @param productSettings those of each configuration, by {@link Timeouts#label()}; empty in older runs
  */
 public record SystemRecord(String name, String title, String version, String licence, String image, String links,
         Timeouts shipped, boolean alone, FollowerTimer timer, Map<String, String> settings, boolean leaderless,
@@ -48,7 +50,8 @@ public record SystemRecord(String name, String title, String version, String lic
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<RoleRecord> roles,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean linkFaults,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean followerLinks,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Feature> disabled, List<ImageRecord> images) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Feature> disabled, List<ImageRecord> images,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, List<Setting>> productSettings) {
     /** The category of the built-in Raft and Paxos nodes. */
     public static final String BUILT_IN_CATEGORY = "key-value store";
 
@@ -59,7 +62,43 @@ public record SystemRecord(String name, String title, String version, String lic
         AUDIT_DEVICES
     }
 
+    /**
+     * A setting that was chosen for a configuration, or that differs from the vendor's default.
+     *
+     * @param process the program that takes it, such as "postgresql"
+     * @param vendorDefault empty if unknown
+     * @param reason why a descriptor, a deployment or a study sets it; may be empty
+     */
+    public record Setting(String process, String name, String value, String vendorDefault, String reason,
+            Source source) {
+        /** Where a value comes from. */
+        public enum Source {
+            /** A descriptor or a deployment. */
+            SHIPPED,
+            /** The same, for a value that only serves Longhaul's measurements. */
+            TESTBED,
+            /** The user's own configuration file. */
+            CONFIG,
+            /** A candidate's {@code settings}. */
+            STUDY,
+            /** {@code timeouts} or {@code -Dtimeouts}. */
+            TIMEOUTS
+        }
+
+        /** Returns its key under {@code settings}. */
+        public String key() {
+            return process + "." + name;
+        }
+
+        /** Returns whether the value is known to be the vendor's default. */
+        @JsonIgnore
+        public boolean isDefault() {
+            return value.equals(vendorDefault);
+        }
+    }
+
     public SystemRecord {
+        productSettings = Collections.unmodifiableSortedMap(new TreeMap<>(productSettings));
         disabled = List.copyOf(disabled);
         images = List.copyOf(images);
         settings = Map.copyOf(settings);
@@ -76,7 +115,7 @@ public record SystemRecord(String name, String title, String version, String lic
             Timeouts shipped, boolean alone, FollowerTimer timer, Map<String, String> settings, boolean leaderless) {
         this(name, title, version, licence, image, links, shipped, alone, timer, settings, leaderless, "",
                 Map.of(), Map.of(), List.of(), Optional.empty(), "", Map.of(), Optional.empty(), List.of(), List.of(),
-                false, false, List.of(), OlderSystems.images(image));
+                false, false, List.of(), OlderSystems.images(image), Map.of());
     }
 
     /** One that has leaders. */
@@ -90,83 +129,91 @@ public record SystemRecord(String name, String title, String version, String lic
         String text = used.stream().map(ImageRecord::text).collect(Collectors.joining(", "));
         return new SystemRecord(name, title, version, licence, text, links, shipped, alone, timer, settings,
                 leaderless, descriptor, sysctls, kernel, services, fill, category, trialSettings, routing, companions,
-                roles, linkFaults, followerLinks, disabled, used);
+                roles, linkFaults, followerLinks, disabled, used, productSettings);
     }
 
     /** Returns this record with the given descriptor file and sysctls. */
     public SystemRecord withSysctls(String file, Map<String, String> chosen) {
         return new SystemRecord(name, title, version, licence, image, links, shipped, alone, timer, settings,
                 leaderless, file, chosen, kernel, services, fill, category, trialSettings, routing, companions, roles,
-                linkFaults, followerLinks, disabled, images);
+                linkFaults, followerLinks, disabled, images, productSettings);
     }
 
     /** Returns this record with the values that were read from the kernel. */
     public SystemRecord withKernel(Map<String, String> read) {
         return new SystemRecord(name, title, version, licence, image, links, shipped, alone, timer, settings,
                 leaderless, descriptor, sysctls, read, services, fill, category, trialSettings, routing, companions,
-                roles, linkFaults, followerLinks, disabled, images);
+                roles, linkFaults, followerLinks, disabled, images, productSettings);
     }
 
     /** Returns this record as that of a Compose project whose node {@code i} is the service {@code names.get(i)}. */
     public SystemRecord withServices(List<String> names) {
         return new SystemRecord(name, title, version, licence, image, links, shipped, alone, timer, settings,
                 leaderless, descriptor, sysctls, kernel, names, fill, category, trialSettings, routing, companions,
-                roles, linkFaults, followerLinks, disabled, images);
+                roles, linkFaults, followerLinks, disabled, images, productSettings);
     }
 
     /** Returns the record of this system with a fill, under the name that the fill gives it. */
     public SystemRecord withFill(FillRecord data) {
         return new SystemRecord(data.variant(), title + ", filled with " + data.label(), version, licence, image, links,
                 shipped, alone, timer, settings, leaderless, descriptor, sysctls, kernel, services, Optional.of(data),
-                category, trialSettings, routing, companions, roles, linkFaults, followerLinks, disabled, images);
+                category, trialSettings, routing, companions, roles, linkFaults, followerLinks, disabled, images,
+                productSettings);
     }
 
     /** Returns this record with the given category. */
     public SystemRecord withCategory(String job) {
         return new SystemRecord(name, title, version, licence, image, links, shipped, alone, timer, settings,
                 leaderless, descriptor, sysctls, kernel, services, fill, job, trialSettings, routing, companions,
-                roles, linkFaults, followerLinks, disabled, images);
+                roles, linkFaults, followerLinks, disabled, images, productSettings);
     }
 
     /** Returns this record as a merged run has it: with the settings of its trials, and the name that they give it. */
     public SystemRecord withTrialSettings(String variant, Map<String, String> shared) {
         return new SystemRecord(variant, title, version, licence, image, links, shipped, alone, timer, settings,
                 leaderless, descriptor, sysctls, kernel, services, fill, category, shared, routing, companions, roles,
-                linkFaults, followerLinks, disabled, images);
+                linkFaults, followerLinks, disabled, images, productSettings);
     }
 
     /** Returns this record with the routing of its clients. */
     public SystemRecord withRouting(Routing used) {
         return new SystemRecord(name, title, version, licence, image, links, shipped, alone, timer, settings,
                 leaderless, descriptor, sysctls, kernel, services, fill, category, trialSettings, Optional.of(used),
-                companions, roles, linkFaults, followerLinks, disabled, images);
+                companions, roles, linkFaults, followerLinks, disabled, images, productSettings);
     }
 
     /** Returns this record with the roles of its processes. */
     public SystemRecord withRoles(List<RoleRecord> found) {
         return new SystemRecord(name, title, version, licence, image, links, shipped, alone, timer, settings,
                 leaderless, descriptor, sysctls, kernel, services, fill, category, trialSettings, routing, companions,
-                found, linkFaults, followerLinks, disabled, images);
+                found, linkFaults, followerLinks, disabled, images, productSettings);
     }
 
     /** Returns this record with the processes beside its nodes. */
     public SystemRecord withCompanions(List<CompanionRecord> placed) {
         return new SystemRecord(name, title, version, licence, image, links, shipped, alone, timer, settings,
                 leaderless, descriptor, sysctls, kernel, services, fill, category, trialSettings, routing, placed,
-                roles, linkFaults, followerLinks, disabled, images);
+                roles, linkFaults, followerLinks, disabled, images, productSettings);
     }
 
     /** Returns this record as that of a system whose required faults include cuts of links. */
     public SystemRecord withLinkFaults() {
         return new SystemRecord(name, title, version, licence, image, links, shipped, alone, timer, settings,
                 leaderless, descriptor, sysctls, kernel, services, fill, category, trialSettings, routing, companions,
-                roles, true, true, disabled, images);
+                roles, true, true, disabled, images, productSettings);
     }
 
     /** Returns this record with the features that were off. */
     public SystemRecord withDisabled(List<Feature> off) {
         return new SystemRecord(name, title, version, licence, image, links, shipped, alone, timer, settings,
                 leaderless, descriptor, sysctls, kernel, services, fill, category, trialSettings, routing, companions,
-                roles, linkFaults, followerLinks, off, images);
+                roles, linkFaults, followerLinks, off, images, productSettings);
+    }
+
+    /** Returns this record with the settings of its configurations. */
+    public SystemRecord withProductSettings(Map<String, List<Setting>> byTimeouts) {
+        return new SystemRecord(name, title, version, licence, image, links, shipped, alone, timer, settings,
+                leaderless, descriptor, sysctls, kernel, services, fill, category, trialSettings, routing, companions,
+                roles, linkFaults, followerLinks, disabled, images, byTimeouts);
     }
 }
