@@ -324,9 +324,8 @@ public final class Settings {
     public static final Setting<Baseline> BASELINE = add(POOLED, Setting
             .of(OUTPUT, "baseline", "DIR", BaselineRun::read)
             .ignoredIn(CHAOS, SCENARIO)
-            .help("An earlier run to compare with. This run's "
-                    + "[test record](../guides/read-the-report.md#sign-and-file-it) (`record.html`) "
-                    + "marks each finding as new, unchanged or fixed."));
+            .help("An earlier run to [retest](../guides/read-the-report.md#show-what-is-fixed). The faults that it "
+                    + "missed run first, and the pages show what is fixed."));
 
     /** Lets schedule files and scenario files accept the same timeouts and protection as the properties. */
     public static final ScheduleReader.Settings IN_FILES = new ScheduleReader.Settings(

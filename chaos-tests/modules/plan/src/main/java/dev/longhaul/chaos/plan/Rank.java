@@ -21,6 +21,8 @@ public record Rank(Tier tier, int round) implements Comparable<Rank> {
 
     /** What the trials add to the result. */
     public enum Tier {
+        /** The faults that the baseline missed. */
+        RETEST,
         /** Whether the load is carried, the write latency, and the loss of the site that would hurt most. */
         FIRST_RESULT,
         /** The other faults that most often rule a candidate out: the cuts of the leader's links, and its failures. */

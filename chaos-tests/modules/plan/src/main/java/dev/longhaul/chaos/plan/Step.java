@@ -37,6 +37,11 @@ public record Step(Stage stage, TrialKind kind, int index, String region, long m
         return is(Stage.FAILOVER) || is(Stage.ROLE_FAULT) || is(Stage.ASYMMETRIC);
     }
 
+    /** Returns whether it repeats a fault that the baseline missed. */
+    public boolean isRetest() {
+        return isFault() && rank.tier() == Rank.Tier.RETEST;
+    }
+
     public boolean restartsNode() {
         return kind.nature().leader() == FaultNature.Leader.ENDS;
     }

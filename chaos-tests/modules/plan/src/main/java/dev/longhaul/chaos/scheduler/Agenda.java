@@ -3,6 +3,7 @@ package dev.longhaul.chaos.scheduler;
 import dev.longhaul.chaos.plan.Plan.CellPlan;
 import dev.longhaul.chaos.plan.Rank;
 import dev.longhaul.chaos.plan.Rank.Tier;
+import dev.longhaul.chaos.plan.Retest;
 import dev.longhaul.chaos.plan.Step;
 import dev.longhaul.chaos.plan.Steps;
 import dev.longhaul.chaos.scheduler.Result.Fact;
@@ -46,7 +47,7 @@ public final class Agenda {
 
     /** Returns the agenda before the first result. A shard's plan lists only its own trials. */
     public static Agenda of(CellPlan plan, World topology) {
-        List<Step> steps = new ArrayList<>(new Steps(plan, topology).all());
+        List<Step> steps = new ArrayList<>(new Retest(plan, topology).before(new Steps(plan, topology).all()));
         if (plan.rounds().endless()) {
             steps.addFirst(Step.of(TrialTypes.of(TrialKind.SCHEDULE), 0, 0, Rank.REQUIRED));
         }
@@ -66,7 +67,12 @@ public final class Agenda {
             case Result.Ended end -> next.giveUp(end.why(), step -> true);
             case Result.Judged judged -> new FurtherTrials(this).steps(judged.confidence()).forEach(next::addLast);
             case Result.RuledOut _ -> {
-                // Whether it stops depends on the other candidates.
+                // Whether it stops depends on the other candidates. If it begins so, it is an earlier run's candidate
+                // without a change, which no retest can fix.
+                if (results.isEmpty() && isRetesting()) {
+                    next.wanted.clear();
+                    next.wanted.addAll(new Steps(plan, topology).all());
+                }
             }
         }
         return next;
@@ -85,9 +91,15 @@ public final class Agenda {
         return wanted.stream().takeWhile(step -> !step.rank().isAfter(Tier.REQUIRED)).toList();
     }
 
+    /** Returns whether faults that the baseline missed are still wanted. Only the cold start can precede them. */
+    boolean isRetesting() {
+        return wanted.stream().limit(2).anyMatch(step -> step.rank().tier() == Tier.RETEST);
+    }
+
     /** Returns the steps that may run in place of one, itself included, to save a move of the leader or a wait. */
     List<Step> alternatives(Step step) {
-        boolean first = !step.rank().isAfter(Tier.SCREENING) && !step.is(Stage.ROLE_FAULT) && step.isCounted();
+        boolean first = !step.rank().isAfter(Tier.SCREENING) && !step.is(Stage.ROLE_FAULT) && step.isCounted()
+                && !step.isRetest();
         Predicate<Step> sameRank = other -> other.rank().equals(step.rank()) && other.alone() == step.alone()
                 && other.isCounted();
         Predicate<Step> usable = first ? sameRank.or(givesSameResultAs(step)) : sameRank;

@@ -2,6 +2,7 @@ package dev.longhaul.chaos.scheduler;
 
 import dev.longhaul.chaos.plan.Plan.CellPlan;
 import dev.longhaul.chaos.plan.Rank.Tier;
+import dev.longhaul.chaos.plan.Retest;
 import dev.longhaul.chaos.plan.Step;
 import dev.longhaul.chaos.trial.LoadLevel;
 import dev.longhaul.chaos.trial.TrialType;
@@ -59,6 +60,9 @@ public final class Configuration {
         load = agenda.trials();
         opening = load.opening();
         set(agenda);
+        if (agenda.isRetesting()) {
+            new Retest(plan(), topology()).load().ifPresent(level -> adopt(level.applyTo(load)));
+        }
     }
 
     Configuration copy() {
@@ -129,15 +133,25 @@ public final class Configuration {
      */
     public void settleLoad(Optional<SustainedLoad> found) {
         Trials planned = agenda.trials();
-        load = found.map(one -> LoadLevel.of(one).applyTo(planned)).orElse(planned);
-        slowdown = plan().trials().keySet().stream().map(TrialTypes::of).collect(
-                Collectors.toMap(TrialType::kind, type -> type.estimate(load) - type.estimate(planned)));
-        set(loadCheck().map(check -> agenda.after(new Result.Done(check))).orElse(agenda));
+        adopt(found.map(one -> LoadLevel.of(one).applyTo(planned)).orElse(planned));
+        // A retest can lower its load before the check.
+        if (found.stream().allMatch(SustainedLoad::isSearch) || loadCheck().isPresent()) {
+            agenda.wanted().stream().filter(step -> step.is(Stage.LOAD_CHECK)).findFirst()
+                    .ifPresent(check -> set(agenda.after(new Result.Done(check))));
+        }
     }
 
-    /** Returns the load check, if it is still wanted. Only the cold start can precede it. */
+    private void adopt(Trials settled) {
+        load = settled;
+        slowdown = plan().trials().keySet().stream().map(TrialTypes::of).collect(
+                Collectors.toMap(TrialType::kind, type -> type.estimate(load) - type.estimate(agenda.trials())));
+        set(agenda);
+    }
+
+    /** Returns the load check, if it is the next step after the cold start. */
     Optional<Step> loadCheck() {
-        return agenda.wanted().stream().limit(2).filter(step -> step.is(Stage.LOAD_CHECK)).findFirst();
+        Optional<Step> next = agenda.wanted().stream().filter(step -> !step.is(Stage.START)).findFirst();
+        return next.filter(step -> step.is(Stage.LOAD_CHECK));
     }
 
     /** Records how long a step took with the move of its leader, which corrects the durations of the others. */

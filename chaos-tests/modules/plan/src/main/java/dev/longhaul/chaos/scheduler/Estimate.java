@@ -16,11 +16,12 @@ import java.util.Optional;
  * How the rest of a run should go if no trial is discarded and no further candidate is ruled out. Times are nanoseconds
  * from now.
  *
+ * @param firstRetest until the first fault that the baseline missed has run again; 0 if none is wanted
  * @param siteLosses until each product has had its first site loss; 0 if none is wanted
  * @param verdicts until the trials that the verdicts need have run; those of the products, if there are any
  * @param clusters the most clusters that are open at once
  */
-public record Estimate(long siteLosses, long verdicts, long whole, int clusters) {
+public record Estimate(long firstRetest, long siteLosses, long verdicts, long whole, int clusters) {
     /** A warning assumes this host, so that the same settings give the same warnings everywhere. */
     private static final EngineSize REFERENCE = new EngineSize(2, Long.MAX_VALUE);
     /** The rest of a longer run is extrapolated, so that the estimate of thousands of trials is quick too. */
@@ -34,6 +35,8 @@ public record Estimate(long siteLosses, long verdicts, long whole, int clusters)
         List<Configuration> judged = products.isEmpty() ? race.configurations() : products;
         VirtualRun run = new VirtualRun(copy, new VirtualRun.Model() {
         }, now);
+        long retests = retests(race);
+        long firstRetest = 0;
         long siteLosses = 0;
         long verdicts = 0;
         int clusters = 0;
@@ -42,15 +45,21 @@ public record Estimate(long siteLosses, long verdicts, long whole, int clusters)
         for (int events = 0; goesOn && events < MAX_EVENTS; events++) {
             boolean lacksSiteLoss = judged.stream().anyMatch(Estimate::lacksSiteLoss);
             boolean lacksVerdict = judged.stream().anyMatch(one -> race.lacks(one, Tier.REQUIRED));
+            boolean lacksRetest = retests > 0 && retests(race) == retests;
             goesOn = run.advance();
+            firstRetest = lacksRetest ? run.now() - now : firstRetest;
             siteLosses = lacksSiteLoss ? run.now() - now : siteLosses;
             verdicts = lacksVerdict ? run.now() - now : verdicts;
             clusters = Math.max(clusters, race.clusters().size());
         }
         long left = work(race.configurations(), Tier.REPEAT);
         double pace = goesOn ? (double) (run.now() - now) / Math.max(1, work - left) : 0;
-        return new Estimate(siteLosses, verdicts + (long) (pace * work(judged, Tier.REQUIRED)),
+        return new Estimate(firstRetest, siteLosses, verdicts + (long) (pace * work(judged, Tier.REQUIRED)),
                 Math.min(deadline, run.now() + (long) (pace * left)) - now, clusters);
+    }
+
+    private static long retests(Race race) {
+        return race.configurations().stream().mapToLong(one -> one.trialsLeft(Tier.RETEST)).sum();
     }
 
     private static boolean lacksSiteLoss(Configuration configuration) {

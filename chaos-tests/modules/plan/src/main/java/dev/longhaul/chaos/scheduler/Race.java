@@ -40,9 +40,14 @@ public record Race(List<Configuration> configurations, List<OpenCluster> cluster
 
     /** Returns the wanted steps that no cluster has, and that there is time for. */
     Stream<Step> free(Configuration configuration) {
-        return configuration.outOfTime
-                ? Stream.empty()
-                : wanted(configuration).stream().filter(step -> !isTaken(configuration, step));
+        if (configuration.outOfTime) {
+            return Stream.empty();
+        }
+        // The load check that follows a retest would stop it.
+        boolean retesting = configuration.agenda().isRetesting();
+        return wanted(configuration).stream()
+                .takeWhile(step -> !retesting || step.is(Stage.START) || !step.rank().isAfter(Tier.RETEST))
+                .filter(step -> !isTaken(configuration, step));
     }
 
     /** Returns the step that decides how urgent a configuration is. A cold start belongs to any first cluster. */
@@ -69,8 +74,16 @@ public record Race(List<Configuration> configurations, List<OpenCluster> cluster
         return step.rank().isAfter(Tier.SCREENING) ? Rank.LAST : Rank.DETAIL;
     }
 
-    /** Returns the configurations that may have clusters now. The built-in nodes wait for the products. */
+    /**
+     * Returns the configurations that may have clusters now. The built-in nodes wait for the products, and those wait
+     * for the retests, because they begin with steps that need an idle host.
+     */
     List<Configuration> current() {
+        List<Configuration> retesting = configurations.stream()
+                .filter(one -> one.agenda().isRetesting() && !one.outOfTime).toList();
+        if (!retesting.isEmpty()) {
+            return retesting;
+        }
         List<Configuration> products = products();
         if (products.stream().anyMatch(one -> lacks(one, Tier.REPEAT) || hasCluster(one))) {
             return products;

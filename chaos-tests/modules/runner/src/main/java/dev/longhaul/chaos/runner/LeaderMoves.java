@@ -44,7 +44,8 @@ final class LeaderMoves {
         if (!region(step).isEmpty()) {
             awaitLeader(trials).ifPresent(leader -> scheduled
                     .prefer(ready.and(other -> other.region().equals(cluster.world().nodes().get(leader)))));
-        } else if (step.is(Stage.FAILOVER) && trials.traits().faultsServices() && seeksLeader(step.kind(), trials)) {
+        } else if (step.is(Stage.FAILOVER) && trials.traits().faultsServices() && !step.isRetest()
+                && seeksLeader(step.kind(), trials)) {
             return aimAtLeader(step.kind(), trials);
         } else if (step.is(Stage.WRITE_LATENCY) && !trials.traits().movesLeaderCheaply()) {
             int leader = cluster.view().leader();

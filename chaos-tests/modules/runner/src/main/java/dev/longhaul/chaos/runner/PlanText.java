@@ -5,6 +5,7 @@ import dev.longhaul.chaos.input.RunConfig;
 import dev.longhaul.chaos.input.Settings;
 import dev.longhaul.chaos.input.Traits;
 import dev.longhaul.chaos.plan.Plan;
+import dev.longhaul.chaos.plan.Retest;
 import dev.longhaul.chaos.runner.console.Progress;
 import dev.longhaul.chaos.runner.console.TrialWords;
 import dev.longhaul.chaos.runner.host.HostMonitor;
@@ -17,6 +18,7 @@ import dev.longhaul.chaos.trial.TrialType.Stage;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.figure.statistics.Numbers;
 import dev.longhaul.results.page.document.Words;
+import dev.longhaul.results.page.text.MissText;
 import dev.longhaul.results.record.ServiceInstance;
 import dev.longhaul.results.record.TrialKind;
 import java.util.ArrayList;
@@ -61,6 +63,9 @@ public record PlanText(RunConfig config) {
         }
         start.trials(configuration)
                 .forEach((kind, n) -> lines.add(String.format(Locale.ROOT, "%5d  %s", n, name(kind, cell))));
+        Retest retest = new Retest(cell, topology);
+        configuration.agenda().wanted().stream().flatMap(step -> retest.missOf(step).stream()).distinct()
+                .forEach(miss -> lines.add("       first, to retest: " + MissText.fault(miss.fault())));
         if (stopped) {
             lines.add("       ruled out, so its other trials get only spare capacity");
         } else if (configuration.agenda().wanted().stream().anyMatch(step -> step.is(Stage.DISTANCE))) {
@@ -115,6 +120,10 @@ public record PlanText(RunConfig config) {
                 List.of(plan + ", about " + Progress.roughly(estimate.whole()) + condition));
         boolean mayStop = race.configurations().stream().filter(one -> one.plan().isCandidate()).count() > 1
                 && config.trials().isEmpty() && config.find(Settings.SHARD).isEmpty();
+        if (estimate.firstRetest() > 0) {
+            lines.add("Retest: the faults that the baseline missed run first. The first result is expected after "
+                    + Progress.roughly(estimate.firstRetest()) + ".");
+        }
         if (estimate.siteLosses() > 0 || start.continues() && race.awaitsVerdictsOfProducts()) {
             String siteLosses = "a site loss for each candidate after " + Progress.roughly(estimate.siteLosses());
             lines.add("Expected: " + (estimate.siteLosses() > 0 ? siteLosses + ", " : "") + "a verdict after "

@@ -70,16 +70,18 @@ record StartingPoint(Scheduler scheduler, boolean continues) {
 
     /** Pooled trials need the same load. The earlier trials can rule a candidate out, by today's objectives. */
     private static void inherit(Configuration configuration, Analysis earlier, Cell before) {
-        Optional<SustainedLoad> load = earlier.run().measurements().stream().filter(SustainedLoad.class::isInstance)
-                .map(SustainedLoad.class::cast).filter(one -> one.cell().equals(before))
-                .max(Comparator.comparingLong(SustainedLoad::t));
-        boolean hadLoad = load.isPresent() || earlier.run().trials().stream()
-                .anyMatch(trial -> trial.cell().equals(before) && trial.cause().finished());
-        if (hadLoad && LoadSearch.isNeeded(configuration.load())) {
-            configuration.settleLoad(load);
-        }
         if (earlier.isRuledOut(before)) {
             configuration.accept(new Result.RuledOut());
+        }
+        List<SustainedLoad> loads = earlier.run().measurements().stream().filter(SustainedLoad.class::isInstance)
+                .map(SustainedLoad.class::cast).filter(one -> one.cell().equals(before)).toList();
+        Optional<SustainedLoad> load = loads.stream().max(Comparator.comparingLong(SustainedLoad::t));
+        // A run that stopped after its retests still lacks the load check.
+        boolean unchecked = load.isPresent() && loads.stream().noneMatch(SustainedLoad::isSearch);
+        boolean hadLoad = load.isPresent() || earlier.run().trials().stream()
+                .anyMatch(trial -> trial.cell().equals(before) && trial.cause().finished());
+        if (hadLoad && !unchecked && LoadSearch.isNeeded(configuration.load())) {
+            configuration.settleLoad(load);
         }
     }
 

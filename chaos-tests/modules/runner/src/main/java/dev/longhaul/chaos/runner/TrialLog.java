@@ -14,6 +14,7 @@ import dev.longhaul.chaos.trial.Fill;
 import dev.longhaul.chaos.trial.TrialResult;
 import dev.longhaul.results.figure.statistics.Span;
 import dev.longhaul.results.page.document.Words;
+import dev.longhaul.results.page.text.MissText;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.FaultRecord;
 import dev.longhaul.results.record.FillRecord;
@@ -26,6 +27,7 @@ import dev.longhaul.results.record.SkipCause;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.record.store.RunWriter;
+import dev.longhaul.results.verdict.FaultResult;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -56,7 +58,13 @@ final class TrialLog {
      * @param brief for any other, if the system is a product
      * @param imprecise whether the measurement error is too large for the trial's timing to be used
      */
-    record Line(TrialRecord trial, String kind, String result, String brief, boolean imprecise) {}
+    record Line(TrialRecord trial, String kind, String result, String brief, boolean imprecise) {
+        /** Returns the line of a retest. */
+        Line after(FaultResult baseline) {
+            String before = " (retest; before: " + MissText.result(baseline) + ")";
+            return new Line(trial, kind, result + before, brief + before, imprecise);
+        }
+    }
 
     private final RunWriter writer;
     private final Console console;

@@ -8,6 +8,7 @@ import dev.longhaul.chaos.cluster.Service;
 import dev.longhaul.chaos.input.Settings;
 import dev.longhaul.chaos.input.schedule.Schedule;
 import dev.longhaul.chaos.plan.Plan.CellPlan;
+import dev.longhaul.chaos.plan.Retest;
 import dev.longhaul.chaos.plan.Step;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.runner.host.CpuStarvation.Totals;
@@ -53,6 +54,7 @@ final class TrialRunner {
     private final ScheduledCluster scheduled;
     private final CellPlan plan;
     private final LeaderMoves moves;
+    private final Retest retest;
     private final Cell cell;
     private Trials trials;
     private final Streams random;
@@ -65,6 +67,7 @@ final class TrialRunner {
     /** Whether the load check has just left the leader in the worst region, where write latency is measured too. */
     private boolean afterLoadCheck;
     private boolean sawFailover;
+    private boolean retested;
     private Optional<Step> firstDistance = Optional.empty();
 
     /**
@@ -79,6 +82,7 @@ final class TrialRunner {
         this.scheduled = scheduled;
         this.plan = scheduled.plan();
         this.moves = new LeaderMoves(cluster, scheduled);
+        this.retest = new Retest(plan, scheduled.topology());
         this.cell = plan.cell();
         this.trials = plan.in(cluster.world());
         this.random = random;
@@ -185,7 +189,19 @@ final class TrialRunner {
             firstDistance = Optional.of(step);
             return false;
         }
+        if (step.isRetest() && !retested) {
+            retested = true;
+            recordLoadOfBaseline();
+        }
         return run(step, index) || retire();
+    }
+
+    /** A load that an earlier retest has lowered is on record already. */
+    private void recordLoadOfBaseline() {
+        Optional<LoadLevel> level = retest.load();
+        if (level.isPresent() && level.get().probeRate() == trials.probeRate()) {
+            recorder.accept(level.get().record(cluster, cell));
+        }
     }
 
     /** The remaining trials get a new cluster. An existing cluster has no substitute. Returns false. */
@@ -208,6 +224,11 @@ final class TrialRunner {
 
     /** Finds the load of all the configuration's trials, and returns whether this cluster is still fit for them. */
     private boolean checkLoad(Step step) {
+        // The probes of a retest would add to the load, and its faults may have slowed the cluster down.
+        if (retested) {
+            return false;
+        }
+        trials = plan.in(cluster.world());
         LoadSearch search = new LoadSearch(cluster, trials, CpuTicks::read);
         placeCompanions();
         scheduled.rest();
@@ -347,7 +368,8 @@ final class TrialRunner {
             case COVERS_FAULT -> recorder.metDespiteHost();
             case LOWERED_LOAD -> lighter.isPresent();
         });
-        log.print(line, scheduled.finish(new Result.Trial(step, result.cause(), result.outcome(), facts)));
+        log.print(retest.missOf(step).map(line::after).orElse(line),
+                scheduled.finish(new Result.Trial(step, result.cause(), result.outcome(), facts)));
         reportFindings();
     }
 

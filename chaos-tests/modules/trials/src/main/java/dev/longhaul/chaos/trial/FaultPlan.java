@@ -11,10 +11,12 @@ import dev.longhaul.results.figure.run.LinkStandard;
 import dev.longhaul.results.figure.run.RequiredFault;
 import dev.longhaul.results.figure.run.RequiredFault.Hit;
 import dev.longhaul.results.figure.run.RequiredFault.Scope;
+import dev.longhaul.results.figure.run.TestedFault;
 import dev.longhaul.results.record.FaultRecord;
 import dev.longhaul.results.record.ServiceInstance;
 import dev.longhaul.results.record.TrialKind;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -74,6 +76,50 @@ public final class FaultPlan {
     public RequiredFault target(TrialKind kind, int ordinal) {
         List<RequiredFault> targets = targets(kind);
         return targets.get(Math.max(0, ordinal) % targets.size());
+    }
+
+    /**
+     * Returns whether a failover or a role fault injects a fault that an earlier run had.
+     *
+     * @param leaderSite where the trial needs the leader; empty if the plan does not choose
+     */
+    public boolean injects(TestedFault fault, TrialKind kind, int ordinal, String leaderSite) {
+        if (kind == TrialKind.ROLE_FAULT || trials.traits().faultsServices() && ordinal != TrialType.ON_LEADER) {
+            return covers(target(kind, ordinal), fault);
+        }
+        if (kind != fault.kind()) {
+            return false;
+        }
+        boolean leaderless = trials.traits().leaderless() && ordinal != TrialType.ON_LEADER;
+        List<String> sites = trials.world().nodes();
+        int node = leaderless ? ordinal % sites.size() : trials.traits().processes().home().orElse(0);
+        return switch (fault.target()) {
+            case LINK -> false;
+            case LEADER -> !leaderless;
+            case PROCESS -> leaderless && fault.processes(standard).contains(standard.instances().get(node));
+            case SITE -> kind == TrialKind.REGION_LOSS
+                    && fault.names().contains(leaderSite.isEmpty() ? sites.get(node) : leaderSite);
+        };
+    }
+
+    private boolean covers(RequiredFault planned, TestedFault fault) {
+        return planned.kind() == fault.kind() && switch (planned.scope()) {
+            case LINK -> fault.equals(TestedFault.ofLink(planned.link()));
+            case REGION -> fault.target() == TestedFault.Target.SITE && fault.names().contains(planned.region());
+            case LEADER -> fault.target() == TestedFault.Target.LEADER;
+            case SINGLE, ROLE, FOLLOWER -> !Collections.disjoint(planned.members(), fault.processes(standard));
+        };
+    }
+
+    /** Returns the ordinal with which a trial of a role hits the very process that a fault names. */
+    public int aimedAt(TestedFault fault, TrialKind kind, int ordinal) {
+        boolean hasTarget = kind == TrialKind.ROLE_FAULT || trials.traits().faultsServices();
+        if (!hasTarget || ordinal == TrialType.ON_LEADER || target(kind, ordinal).scope() != Scope.ROLE) {
+            return ordinal;
+        }
+        int member = target(kind, ordinal).members().indexOf(fault.processes(standard).getFirst());
+        int targets = targets(kind).size();
+        return ordinal % targets + Math.max(0, member) * targets;
     }
 
     static boolean isOnLeader(RequiredFault fault) {

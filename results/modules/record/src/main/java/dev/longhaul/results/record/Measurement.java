@@ -1,5 +1,6 @@
 package dev.longhaul.results.record;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
@@ -258,6 +259,12 @@ public sealed interface Measurement extends RunLine {
         public SustainedLoad(long t, String cluster, String trial, Cell cell, String leader, double probeRate,
                 double clientRate, List<Attempt> attempts) {
             this(t, cluster, trial, cell, leader, probeRate, clientRate, attempts, List.of(), false);
+        }
+
+        /** Returns whether a load check found it. Otherwise it was lowered later, or taken from a baseline. */
+        @JsonIgnore
+        public boolean isSearch() {
+            return !attempts.isEmpty() || !stated.isEmpty();
         }
 
         /** Returns the attempt that limited the load; empty if the trials had the default load. */

@@ -11,6 +11,7 @@ import dev.longhaul.results.page.document.Prose;
 import dev.longhaul.results.page.document.Section;
 import dev.longhaul.results.page.document.Value;
 import dev.longhaul.results.page.document.Words;
+import dev.longhaul.results.page.section.BeforeAfter;
 import dev.longhaul.results.page.section.Finding;
 import dev.longhaul.results.page.section.FindingList;
 import dev.longhaul.results.page.section.RecordInputs;
@@ -241,8 +242,9 @@ public final class RecordPage {
                     .map(status -> findings.count(status) + " " + status.label()).collect(Collectors.joining(", "))
                     + ". A finding is new if the baseline did not have it, even if the baseline did not test for it. "
                     + "A finding is fixed only if a retest under the same conditions no longer shows it. The retest "
-                    + "needs at least three trials, and no fewer than the baseline had.");
+                    + "needs at least three trials of each missed fault, and no fewer than the baseline had.");
         }
+        BeforeAfter.grid(facts, inputs).ifPresent(section::grid);
         Grid grid = Grid.plain("Finding", "Evidence", "Remedy", "Owner", "Due date").styled("findings");
         for (FindingList.Entry entry : findings.entries()) {
             Finding finding = entry.finding();

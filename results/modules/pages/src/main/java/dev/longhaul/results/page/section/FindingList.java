@@ -1,9 +1,11 @@
 package dev.longhaul.results.page.section;
 
-import dev.longhaul.results.figure.statistics.Numbers;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.page.document.Words;
 import dev.longhaul.results.page.text.Facts;
+import dev.longhaul.results.record.EarlierVariant;
 import dev.longhaul.results.record.RunFormatException;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.RunReader;
@@ -21,9 +23,6 @@ import java.util.function.Function;
 
 /** The findings of a run, each with its status since the baseline, followed by those that only the baseline has. */
 public record FindingList(List<Entry> entries) {
-    /** One or two clean trials are often chance: the same cluster may recover in 7 s or in 15 s. */
-    private static final int MIN_RETESTS = 3;
-
     /** How a finding relates to the baseline. */
     public enum Status {
         /** There is no baseline. */
@@ -46,10 +45,16 @@ public record FindingList(List<Entry> entries) {
      */
     public record Entry(Finding finding, Status status, String retest) {}
 
-    /** All that a later record needs from an earlier run. */
-    public record Baseline(String run, String startedAt, List<Finding> findings) {
+    /**
+     * All that a later run needs from an earlier one.
+     *
+     * @param candidates none if an earlier release stored the baseline
+     */
+    public record Baseline(String run, String startedAt, List<Finding> findings,
+            @JsonSetter(nulls = Nulls.AS_EMPTY) List<EarlierCandidate> candidates) {
         public Baseline {
             findings = List.copyOf(findings);
+            candidates = List.copyOf(candidates);
         }
 
         /** @throws IOException if the directory holds no readable run with trials */
@@ -63,7 +68,8 @@ public record FindingList(List<Entry> entries) {
 
         public static Baseline of(Facts facts) {
             return new Baseline(facts.header().id(), facts.header().startedAt(),
-                    FindingList.of(facts.shared(), Optional.empty()).entries.stream().map(Entry::finding).toList());
+                    FindingList.of(facts.shared(), Optional.empty()).entries.stream().map(Entry::finding).toList(),
+                    Subject.of(facts.shared()).stream().map(EarlierCandidate::of).toList());
         }
 
         /** Returns whether this run started before another. Swapped runs would show new findings as fixed. */
@@ -76,7 +82,7 @@ public record FindingList(List<Entry> entries) {
         }
     }
 
-    private record Checked(Subject subject, Check check) {}
+    record Checked(Subject subject, Check check) {}
 
     public FindingList {
         entries = List.copyOf(entries);
@@ -84,7 +90,9 @@ public record FindingList(List<Entry> entries) {
 
     public static FindingList of(Facts facts, Optional<Baseline> baseline) {
         Map<String, List<Checked>> checks = new LinkedHashMap<>();
-        List<Subject> subjects = Subject.of(facts);
+        // A retest with -Dadd keeps the trials from before the cure, whose findings are those of the baseline.
+        List<Subject> subjects = Subject.of(facts).stream()
+                .filter(one -> baseline.isEmpty() || !EarlierVariant.isFormerCandidate(one.cell().system())).toList();
         for (Function<Subject, List<Check>> part : List.<Function<Subject, List<Check>>>of(Checks::of,
                 EvidenceGaps::of)) {
             subjects.forEach(subject -> part.apply(subject).forEach(check -> checks
@@ -96,7 +104,9 @@ public record FindingList(List<Entry> entries) {
         List<Entry> entries = new ArrayList<>();
         checks.forEach((id, same) -> finding(id, same).ifPresent(finding -> entries.add(new Entry(finding,
                 baseline.isEmpty() ? Status.OPEN : earlier.remove(id) == null ? Status.NEW : Status.UNCHANGED, ""))));
-        earlier.forEach((id, finding) -> entries.add(retest(finding, checks.getOrDefault(id, List.of()))));
+        Retests retests = new Retests(baseline.map(Baseline::candidates).orElse(List.of()),
+                BeforeAfter.of(facts, baseline));
+        earlier.forEach((id, finding) -> entries.add(retests.judge(finding, checks.getOrDefault(id, List.of()))));
         return new FindingList(entries);
     }
 
@@ -110,32 +120,6 @@ public record FindingList(List<Entry> entries) {
                     problem.evidence() + (others.isEmpty() ? "" : " Also found in " + Words.list(others) + "."),
                     problem.remedy(), first.subject.conditions(), first.check.trials(), first.check.limit());
         });
-    }
-
-    private static Entry retest(Finding earlier, List<Checked> same) {
-        List<Checked> tested = same.stream().filter(one -> one.check.trials() > 0).toList();
-        return tested.stream().filter(one -> objection(earlier, one).isEmpty()).findFirst()
-                .map(one -> new Entry(earlier, Status.FIXED, earlier.trials() == 0
-                        ? "This run provides the missing evidence."
-                        : "Not found in " + one.check.trials() + " trials of " + one.subject.name() + "."))
-                .orElseGet(() -> new Entry(earlier, Status.NOT_RETESTED,
-                        tested.isEmpty() ? "No trial of this run tested it." : objection(earlier, tested.get(0))));
-    }
-
-    /** Returns why a check without a problem does not show that a finding is fixed, or nothing if it does. */
-    private static String objection(Finding earlier, Checked now) {
-        if (!now.subject.conditions().equals(earlier.conditions())) {
-            return "The baseline had other conditions: " + earlier.conditions() + ".";
-        }
-        if (now.check.worst() > earlier.limit()) {
-            return "The objective was relaxed. This run’s " + Numbers.duration(now.check.worst())
-                    + " still misses the baseline’s " + Numbers.duration(earlier.limit()) + ".";
-        }
-        int needed = Math.max(MIN_RETESTS, earlier.trials());
-        return earlier.trials() == 0 || now.check.trials() >= needed
-                ? ""
-                : "Not found in " + Words.count(now.check.trials(), "trial", "trials") + ", but a retest needs "
-                        + needed + ".";
     }
 
     public long count(Status status) {

@@ -62,18 +62,25 @@ public record Subject(Facts facts, Assessment assessment, String topology, Strin
         };
     }
 
-    /** The name of a sysctl variant has a part such as {@code +tcp_retries2=5}. */
     String id(Check check) {
+        return topology + "/" + system() + "/" + check.name();
+    }
+
+    /** Returns the system's name without the part of a sysctl variant, such as {@code +tcp_retries2=5}. */
+    String system() {
         String system = cell().system();
         for (String sysctl : facts.header().system(cell()).map(SystemRecord::sysctls).orElse(Map.of()).keySet()) {
             system = system.replaceAll("\\+" + Pattern.quote(sysctl.replaceFirst(".*:", "")) + "=[^+]*", "");
         }
-        return topology + "/" + system + "/" + check.name();
+        return system;
+    }
+
+    String evidence() {
+        return evidence(facts.header().of(cell()));
     }
 
     String conditions() {
-        return Stream.of(evidence(facts.header().of(cell())),
-                facts.world(cell().world()).map(RunNotes::roundTrips).orElse(""))
+        return Stream.of(evidence(), facts.world(cell().world()).map(RunNotes::roundTrips).orElse(""))
                 .filter(part -> !part.isEmpty()).collect(Collectors.joining(", "));
     }
 }

@@ -38,7 +38,7 @@ public record LoadText(Facts facts, Cell cell) {
 
     /** Returns how many searches could have shown a limit of the product. */
     public long conclusive() {
-        return searches().filter(load -> load.limit().filter(Attempt::doubtful).isEmpty()).count();
+        return searches().filter(load -> load.isSearch() && load.limit().filter(Attempt::doubtful).isEmpty()).count();
     }
 
     /** Returns the sentences about an overload, unless Longhaul's probes or its host are to blame. */
