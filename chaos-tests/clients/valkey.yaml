@@ -16,6 +16,7 @@ processes:
     build: valkey
     user: valkey
     ports: {db: [nodes, clients, sentinel]}
+    storesData: yes
     command: [/bin/sh, /start.sh]
     files:
       # Sentinel rewrites the configuration, so a server restarts in its last role.

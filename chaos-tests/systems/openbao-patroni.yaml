@@ -66,6 +66,7 @@ processes:
     images: ["longhaul/patroni:4.1.5"]
     build: patroni
     ports: {sql: [haproxy, patroni], rest: [haproxy, patroni]}
+    storesData: yes
     command: [/bin/sh, /start.sh]
     files:
       /start.sh: |

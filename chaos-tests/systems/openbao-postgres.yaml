@@ -45,6 +45,7 @@ processes:
     build: postgres
     count: 1
     ports: {sql: nodes}
+    storesData: yes
     command: [/bin/sh, /start.sh]
     files:
       /password: ${secret.database}

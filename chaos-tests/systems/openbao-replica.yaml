@@ -46,6 +46,7 @@ processes:
     build: postgres
     regions: [1, 2]
     ports: {sql: [nodes, postgres]}
+    storesData: yes
     command: [/bin/sh, /start.sh]
     environment:
       # For the psql commands in the manual steps below.

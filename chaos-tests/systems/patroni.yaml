@@ -11,6 +11,7 @@ processes:
     images: ["longhaul/patroni:4.1.5"]
     build: patroni
     ports: {sql: [nodes, clients], rest: nodes}
+    storesData: yes
     command: [/bin/sh, /start.sh]
     files:
       /start.sh: |

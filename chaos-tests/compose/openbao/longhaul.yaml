@@ -7,6 +7,7 @@ regions:
   us-east-1: [bao1, haproxy]
   eu-west-1: [bao2]
   ap-northeast-1: [bao3]
+storesData: [bao1, bao2, bao3]
 failover: 20 s
 
 clients:

@@ -7,6 +7,7 @@ regions:
   us-east-1: [postgres1, etcd1, haproxy-1]
   eu-west-1: [postgres2, etcd2, haproxy-2]
   ap-northeast-1: [postgres3, etcd3, haproxy-3]
+storesData: [postgres1, postgres2, postgres3]
 failover: 35 s
 
 clients:

@@ -7,6 +7,7 @@ regions:
   us-east-1: [valkey1, sentinel-1]
   eu-west-1: [valkey2, sentinel-2]
   ap-northeast-1: [valkey3, sentinel-3]
+storesData: [valkey1, valkey2, valkey3]
 failover: 10 s
 
 # Each command asks the nearest Sentinel for the primary, and then connects to it.

@@ -39,7 +39,9 @@ import dev.longhaul.results.record.FollowerTimer;
 import dev.longhaul.results.record.ImageRecord;
 import dev.longhaul.results.record.LinkKind;
 import dev.longhaul.results.record.Reason;
+import dev.longhaul.results.record.RoleRecord;
 import dev.longhaul.results.record.RunHeader;
+import dev.longhaul.results.record.ServiceInstance;
 import dev.longhaul.results.record.SystemRecord;
 import dev.longhaul.results.record.Timeouts;
 import java.util.ArrayList;
@@ -94,7 +96,7 @@ public final class RunSystems {
             } else {
                 system.described().ifPresentOrElse(other -> described(other, system.timeouts()), this::own);
                 SystemRecord placed = records.remove(records.size() - 1)
-                        .withCompanions(companions(system, config.worlds())).withRoles(system.roles());
+                        .withCompanions(companions(system, config.worlds())).withRoles(roles(system));
                 records.add(system.roles().isEmpty() ? placed : placed.withLinkFaults());
             }
             system.fill().ifPresent(fill -> filled(system, fill, config.worlds()));
@@ -105,6 +107,18 @@ public final class RunSystems {
             });
         }
         config.operatorSteps().forEach(step -> step.text(Action.IMAGE).ifPresent(image -> pull(config, step, image)));
+    }
+
+    static List<RoleRecord> roles(SystemChoice system) {
+        List<String> stores = new ArrayList<>();
+        for (ProcessKind kind : system.described().map(one -> one.descriptor().processes()).orElse(List.of())) {
+            if (kind.storesData()) {
+                boolean isNodes = system.services().isEmpty()
+                        && kind.equals(system.described().get().descriptor().nodes());
+                stores.add(isNodes ? ServiceInstance.NODE : kind.name());
+            }
+        }
+        return system.roles().stream().map(role -> role.storingIfAnyOf(stores)).toList();
     }
 
     static List<CompanionRecord> companions(SystemChoice system, List<World> worlds) {

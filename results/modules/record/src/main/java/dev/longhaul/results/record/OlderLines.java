@@ -276,6 +276,7 @@ public final class OlderLines {
             older.putIfAbsent("services", older.arrayNode());
             older.putIfAbsent("companions", older.arrayNode());
             older.putIfAbsent("roles", older.arrayNode());
+            OlderSystems.addDataStores(older);
             older.putIfAbsent("link_faults", older.booleanNode(false));
             older.putIfAbsent("follower_links", older.booleanNode(false));
             older.putIfAbsent("disabled", older.arrayNode());

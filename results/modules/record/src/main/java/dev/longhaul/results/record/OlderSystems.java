@@ -1,7 +1,10 @@
 package dev.longhaul.results.record;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.longhaul.results.record.RunEvent.Resource;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -56,6 +59,19 @@ final class OlderSystems {
         String name = entry.group(1);
         String id = entry.group(2) == null ? "" : entry.group(2);
         return new ImageRecord(name, id, SUBSTITUTE.equals(entry.group(3)) || UNMARKED.matcher(name).matches());
+    }
+
+    /** Of the systems with supporting processes, only the shipped OpenBao on Patroni is known by its parts. */
+    static void addDataStores(ObjectNode system) {
+        Set<String> companions = Set.copyOf(system.path("companions").findValuesAsText("name"));
+        String images = system.path("image").asText();
+        boolean onPatroni = companions.equals(Set.of("etcd", "patroni", "haproxy")) && images.contains("/openbao:")
+                && images.contains("longhaul/patroni:");
+        for (JsonNode role : system.path("roles")) {
+            if (role instanceof ObjectNode older && !older.has("stores_data")) {
+                older.put("stores_data", onPatroni && older.at("/members/0").asText().equals("patroni"));
+            }
+        }
     }
 
     /** Returns the category for a name, which may end in sysctls or a fill; empty if no such system shipped. */

@@ -7,10 +7,20 @@ import java.util.List;
  *
  * @param members names or kinds of {@link ServiceInstance}s; a process has the first role that lists it
  * @param leads whether the leader is one of them
+ * @param storesData whether the system's file says that they keep its data on disk
  */
-public record RoleRecord(List<String> members, boolean leads) {
+public record RoleRecord(List<String> members, boolean leads, boolean storesData) {
     public RoleRecord {
         members = List.copyOf(members);
+    }
+
+    public RoleRecord(List<String> members, boolean leads) {
+        this(members, leads, false);
+    }
+
+    /** Returns this role as one that stores the data, if one of these names or kinds of process has it. */
+    public RoleRecord storingIfAnyOf(List<String> stores) {
+        return new RoleRecord(members, leads, members.stream().anyMatch(stores::contains));
     }
 
     /** Returns one role for each kind of process. Each service of a Compose project is a kind of its own. */

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 public final class SystemInputs {
     /** These keys only label a system, or lead to something that has its own digest or record. */
     private static final Set<String> NEUTRAL = Set.of("name", "title", "licence", "category", "tried", "compose",
-            "directory", "variables", "profiles", "topology");
+            "directory", "variables", "profiles", "topology", "storesData");
     private static final String PROCESSES = "processes";
     private static final Set<String> RELEASE_FILES = Set.of("chart", "values", "manifests");
 
@@ -79,13 +79,13 @@ public final class SystemInputs {
                 .anyMatch(name -> List.copyOf(digests(SystemFiles.load(name)).values()).equals(own));
     }
 
-    /** The key {@code quorum} only places processes, and a run records their places. */
+    /** A run records the places that {@code quorum} gives, and {@code storesData} is only a label. */
     private static Yaml withoutQuorum(String key, Yaml value) {
         if (!key.equals(PROCESSES) || !(value instanceof Yaml.Mapping processes)) {
             return value;
         }
         Map<String, Yaml> kinds = new LinkedHashMap<>(processes.fields());
-        kinds.replaceAll((name, kind) -> without(kind, Set.of("quorum")));
+        kinds.replaceAll((name, kind) -> without(kind, Set.of("quorum", "storesData")));
         return new Yaml.Mapping(kinds, processes.keyPlaces(), processes.place());
     }
 

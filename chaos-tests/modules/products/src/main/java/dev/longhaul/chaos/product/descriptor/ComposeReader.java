@@ -37,7 +37,7 @@ final class ComposeReader {
     static final List<String> KEYS = List.of(ComposeFile.KEY, "name", "title", "variables", "profiles", "images",
             "topology", "regions", "jobs", "without", "shared", "failover", "clients", "setup", "write", "read",
             "delete", Declaration.KEY, "leader", "category", "directory", ApplicationForms.KEY, NamedProcedures.KEY,
-            KubernetesPlacement.KEY);
+            "storesData", KubernetesPlacement.KEY);
     static final String[] CLIENTS = {"connect", "tls", "headers", "jdbc", "libraries", "vendored", "program", "image",
             "environment", "copy", ClientSetup.EXPIRED, ClientSetup.LOGIN_PROBES};
     private static final String DEFAULT_TOPOLOGY = "us-eu-ap";
@@ -129,8 +129,9 @@ final class ComposeReader {
                 requests.leader().stream().map(Poll::ask)).flatMap(each -> each);
         Set<String> methods = asks.map(Ask::method).collect(Collectors.toSet());
         String name = name();
+        List<String> stores = dataStores(stack);
         return new SystemDescriptor(name, file.has("title") ? file.text("title") : name, "", "", false,
-                stack.services().stream().map(this::kind).toList(), Map.of(), Map.of(),
+                stack.services().stream().map(service -> kind(service, stores)).toList(), Map.of(), Map.of(),
                 Optional.of(TimingForms.fixed(failover)),
                 new SetUpStep(SetUpStep.At.ANY, false, false, read.ask(), read.answers().get(0).when(), failover,
                         Map.of()),
@@ -178,10 +179,22 @@ final class ComposeReader {
         }
     }
 
-    private ProcessKind kind(ComposeService service) {
+    private ProcessKind kind(ComposeService service, List<String> stores) {
         return new ProcessKind(service.name(), images(service), Optional.empty(), Optional.empty(), List.of(),
                 List.of(new Port(ComposeStack.CLIENT_PORT, false, true)), List.of(), Map.of(), Map.of(),
-                Optional.empty());
+                Optional.empty(), Optional.empty(), List.of(), Map.of(), List.of(), false,
+                stores.contains(service.name()));
+    }
+
+    private List<String> dataStores(ComposeStack stack) {
+        List<String> listed = ComposePlacement.oneOrMore(file, "storesData");
+        for (String name : listed) {
+            if (!stack.names().contains(name)) {
+                throw file.errorAt("storesData", name, "no region has a service '" + name + "'. Use one of "
+                        + String.join(", ", stack.names()) + ".");
+            }
+        }
+        return listed;
     }
 
     private List<String> images(ComposeService service) {

@@ -15,7 +15,7 @@ import java.util.Set;
 /** Reads the kinds of processes of a system, and the texts about several of them that they need. */
 final class ProcessForms {
     private static final String[] KIND = {"images", "build", "count", "regions", "quorum", "ports", "command", "files",
-            "environment", "ready", "healthy", "user", "capabilities", SysctlForms.KEY};
+            "environment", "ready", "healthy", "user", "capabilities", "storesData", SysctlForms.KEY};
     private static final int MOST_NODES = 100;
     private static final String PEERS = "nodes";
     private static final String CLIENTS = "clients";
@@ -82,7 +82,7 @@ final class ProcessForms {
                 Forms.templatesByName(kind, "files", inFiles), Forms.templatesByName(kind, "environment", known),
                 Forms.optional(kind, "ready", key -> Forms.pattern(kind, key)), Privileges.user(kind),
                 Privileges.capabilities(kind), SysctlForms.read(kind), Forms.templates(kind, "healthy", known),
-                Forms.yes(kind, "quorum"));
+                Forms.yes(kind, "quorum"), Forms.yes(kind, "storesData"));
         if (read.isBuiltIn()) {
             Privileges.refuse(kind);
         }

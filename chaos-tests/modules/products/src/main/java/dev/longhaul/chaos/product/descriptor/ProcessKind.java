@@ -25,11 +25,12 @@ import java.util.regex.Pattern;
  * @param sysctls the settings of its network namespace, by short name
  * @param healthy a command that succeeds while the process is fit for the next fault; empty if there is none
  * @param quorum whether its instances need a majority, as the members of etcd do
+ * @param storesData whether the file says that they keep the system's data on disk
  */
 public record ProcessKind(String name, List<String> images, Optional<String> build, Optional<Integer> count,
         List<String> regions, List<Port> ports, List<Template> command, Map<String, Template> files,
         Map<String, Template> environment, Optional<Pattern> ready, Optional<String> user, List<String> capabilities,
-        Map<String, String> sysctls, List<Template> healthy, boolean quorum) {
+        Map<String, String> sysctls, List<Template> healthy, boolean quorum, boolean storesData) {
     public ProcessKind {
         sysctls = Map.copyOf(sysctls);
     }
@@ -40,7 +41,7 @@ public record ProcessKind(String name, List<String> images, Optional<String> bui
             Map<String, Template> environment, Optional<Pattern> ready) {
         this(name, images, build, count, regions, ports, command, files, environment, ready, Optional.empty(),
                 List.of(),
-                Map.of(), List.of(), false);
+                Map.of(), List.of(), false, false);
     }
 
     /** Returns this process type with further sysctls, which take precedence over its own. */
@@ -48,7 +49,7 @@ public record ProcessKind(String name, List<String> images, Optional<String> bui
         Map<String, String> all = new HashMap<>(sysctls);
         all.putAll(more);
         return new ProcessKind(name, images, build, count, regions, ports, command, files, environment, ready, user,
-                capabilities, all, healthy, quorum);
+                capabilities, all, healthy, quorum, storesData);
     }
 
     /** Whether it is the built-in node: its command has arguments alone, and it needs no container. */
@@ -71,11 +72,11 @@ public record ProcessKind(String name, List<String> images, Optional<String> bui
         changes.forEach((from, to) -> changed
                 .replaceAll((path, file) -> Template.of(file.text().replace(from, to), file.names().toList())));
         return new ProcessKind(name, images, build, count, regions, ports, command, changed, environment, ready, user,
-                capabilities, sysctls, healthy, quorum);
+                capabilities, sysctls, healthy, quorum, storesData);
     }
 
     ProcessKind withImage(String image) {
         return new ProcessKind(name, List.of(image), Optional.empty(), count, regions, ports, command, files,
-                environment, ready, user, capabilities, sysctls, healthy, quorum);
+                environment, ready, user, capabilities, sysctls, healthy, quorum, storesData);
     }
 }
