@@ -21,6 +21,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
@@ -203,7 +204,8 @@ class SharedPagesTest {
             "lost-writes-kill, One was lost. Key k was written but became " + MARKER, "verdict, It failed: " + LINE})
     void theBaselineOfAnEarlierReleaseIsNotQuoted(String check, String evidence) throws IOException {
         copy(STORED.resolve("shard"));
-        Finding finding = new Finding("other/etcd/" + check, "etcd", "Its title", evidence, "", "", 1, 0);
+        Finding finding = new Finding("other/etcd/" + check, "etcd", "Its title", evidence, "", "", 1, 0,
+                Optional.empty());
         new RecordInputs("", "", List.of(new FindingList.Baseline("old", "", List.of(finding), List.of())))
                 .write(folder);
         assertThat(pages()).contains(evidence.substring(0, 9)).doesNotContain(MARKER);

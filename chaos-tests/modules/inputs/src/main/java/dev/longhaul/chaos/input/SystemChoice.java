@@ -238,7 +238,8 @@ public record SystemChoice(Optional<DescribedSystem> described, List<Timeouts> t
         // A placement makes the first supporting process of its kind the primary.
         system.procedures().placement().filter(placed -> !placed.kind().equals(system.nodes().name()))
                 .ifPresent(placed -> roles.add(new RoleRecord(List.of(placed.kind() + "-1"), false)));
-        system.processes().stream().skip(1).forEach(kind -> roles.add(new RoleRecord(List.of(kind.name()), false)));
+        system.processes().stream().skip(1)
+                .forEach(kind -> roles.add(new RoleRecord(List.of(kind.name()), false).voting(kind.quorum())));
         return roles;
     }
 

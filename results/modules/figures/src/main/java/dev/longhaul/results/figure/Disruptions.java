@@ -1,5 +1,6 @@
 package dev.longhaul.results.figure;
 
+import dev.longhaul.results.figure.cause.Explanations;
 import dev.longhaul.results.figure.downtime.Cause;
 import dev.longhaul.results.figure.downtime.Downtime;
 import dev.longhaul.results.figure.downtime.FaultFreeFailures;
@@ -97,6 +98,10 @@ public record Disruptions(List<Downtime> trials, List<Timeline> timelines, List<
         }
         return !hasDowntime(trial) || trial.phases().live() > 0
                 || all.of(trial).outages().stream().anyMatch(outage -> !outage.length().over());
+    }
+
+    Explanations explained(Run run, Cell cell) {
+        return Explanations.of(run, cell, trials, outages(Cause.Type.UNKNOWN, Cause.Type.HOST, Cause.Type.START));
     }
 
     /** Returns the valid trials that had probes. */

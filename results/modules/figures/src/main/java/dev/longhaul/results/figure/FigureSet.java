@@ -1,5 +1,6 @@
 package dev.longhaul.results.figure;
 
+import dev.longhaul.results.figure.cause.Explanations;
 import dev.longhaul.results.figure.run.CellResult;
 import dev.longhaul.results.figure.run.Failovers;
 import dev.longhaul.results.figure.run.FaultRow;
@@ -59,6 +60,7 @@ public final class FigureSet {
     private final List<TransferTimes> transfers;
     private final ApplicationFigures application;
     private Disruptions disruptions;
+    private Explanations causes;
     private Tolerances tolerances;
     private Optional<Forecast> forecast;
     private List<ProcedureRun> procedures;
@@ -76,11 +78,7 @@ public final class FigureSet {
     public record TwoLeaders(int trials, int tested, Sample served, Sample stale, int sameTerm,
             ClientView.Outcomes servedByStaleLeader) {}
 
-    /**
-     * Acknowledged writes that a later read did not find.
-     *
-     * @param checked acknowledged writes whose fate a later read decided
-     */
+    /** The acknowledged writes that a later read did not find, and all whose fate a later read decided. */
     public record LostWrites(long lost, long checked) {}
 
     /** Spurious elections in steady state, and whether the simulation counted them. */
@@ -154,6 +152,13 @@ public final class FigureSet {
             disruptions = analysis.map(run -> Disruptions.of(run.run(), result.cell())).orElse(Disruptions.NONE);
         }
         return disruptions;
+    }
+
+    public Explanations causes() {
+        if (causes == null) {
+            causes = analysis.map(run -> disruptions().explained(run.run(), result.cell())).orElse(Explanations.NONE);
+        }
+        return causes;
     }
 
     public Tolerances tolerances() {

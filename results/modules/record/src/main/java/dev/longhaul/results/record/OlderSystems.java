@@ -74,6 +74,19 @@ final class OlderSystems {
         }
     }
 
+    static void addVoters(ObjectNode system) {
+        for (JsonNode role : system.path("roles")) {
+            if (role instanceof ObjectNode older && !older.has("votes")) {
+                older.put("votes", votes(older.at("/members/0").asText()));
+            }
+        }
+    }
+
+    /** Returns whether a supporting process or a Compose service is a voter, as far as its name tells. */
+    static boolean votes(String process) {
+        return process.matches("etcd[-_]?\\d*");
+    }
+
     /** Returns the category for a name, which may end in sysctls or a fill; empty if no such system shipped. */
     static String category(String system) {
         return switch (system.replaceFirst("\\+\\w+=.*", "")) {

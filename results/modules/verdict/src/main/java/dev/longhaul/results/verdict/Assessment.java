@@ -4,6 +4,7 @@ import dev.longhaul.results.figure.ClientResults;
 import dev.longhaul.results.figure.FigureSet;
 import dev.longhaul.results.figure.ManualWork;
 import dev.longhaul.results.figure.Withdrawn;
+import dev.longhaul.results.figure.cause.Explanation;
 import dev.longhaul.results.figure.run.Failovers;
 import dev.longhaul.results.figure.run.RegionWait;
 import dev.longhaul.results.figure.run.SplitBrain;
@@ -18,6 +19,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -47,6 +49,31 @@ public record Assessment(FigureSet figures, Goals goals, Confidence confidence, 
     /** Returns the evidence for a service objective, if the configuration is judged by it. */
     public List<Confidence.Claim> claims(Criterion objective) {
         return evaluation.result(objective).map(CriterionResult::claims).orElse(List.of());
+    }
+
+    /** Returns the cause and the phases of an outage. The cause is unknown if the record does not show it. */
+    public Explanation explain(JudgedOutage outage) {
+        Optional<Explanation> found = outage.trial().isEmpty()
+                ? figures.causes().ofUnprovoked()
+                : figures.causes().ofTrial(outage.trial());
+        return found.orElseGet(() -> Explanation.unknown(outage.trial(), outage.kind(), outage.time().longest()));
+    }
+
+    /** Explains each outage that missed the RTO, the longest first. */
+    public List<Explanation> explainMisses() {
+        return confidence.outages().stream().filter(outage -> outage.outcome() == CriterionResult.Outcome.MISSED)
+                .sorted(JudgedOutage.SEVERITY.reversed()).map(this::explain).toList();
+    }
+
+    /** Explains the worst outage; empty if no client had to wait. */
+    public Optional<Explanation> explainWorst() {
+        return explainWorst(_ -> true);
+    }
+
+    /** Explains the worst outage in some kinds of trial. */
+    public Optional<Explanation> explainWorst(Predicate<TrialKind> kinds) {
+        return confidence.outages().stream().filter(outage -> kinds.test(outage.kind()) && outage.time().longest() > 0)
+                .max(JudgedOutage.SEVERITY).map(this::explain);
     }
 
     public boolean passes() {

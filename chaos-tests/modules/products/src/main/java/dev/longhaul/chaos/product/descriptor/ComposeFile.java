@@ -17,6 +17,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -37,6 +39,8 @@ public record ComposeFile(ComposeStack stack, String topology, long failover, Ma
     public static final String KEY = "compose";
     /** In {@link #endpoints}: the nodes for every region that has no entry, which use the nearest one first. */
     static final int ANY_REGION = -1;
+    /** The images in which every server votes. Consul's also runs its client agents, which do not. */
+    private static final Pattern CONSENSUS_STORE = Pattern.compile("(.*/)?(etcd|zookeeper)([:@].*)?");
 
     /**
      * A port of a node, named as for {@link ComposeStack.Node#port}, or of a platform's pod.
@@ -78,9 +82,16 @@ public record ComposeFile(ComposeStack stack, String topology, long failover, Ma
         }
         List<String> leaders = leaderAt.stream().map(Endpoint::node).map(names::get).toList();
         List<String> entries = endpoints.values().stream().flatMap(List::stream).map(names::get).toList();
+        // Services that fail over among themselves, with nothing but proxies beside them, do so by a majority.
+        boolean electThemselves = Set.copyOf(leaders).size() >= 3
+                && names.stream().allMatch(name -> leaders.contains(name) || entries.contains(name));
+        Predicate<String> votes = name -> electThemselves && leaders.contains(name)
+                || images.getOrDefault(name, List.of()).stream().anyMatch(CONSENSUS_STORE.asMatchPredicate());
         return ServiceRoles.of(stack.nodes().stream().map(ComposeStack.Node::service).toList(),
                 one -> List.of(leaders.contains(one.name()), entries.contains(one.name()), images.get(one.name())))
-                .stream().map(role -> new RoleRecord(role, leaders.contains(role.get(0)))).toList();
+                .stream().map(role -> new RoleRecord(role, leaders.contains(role.get(0)))
+                        .voting(votes.test(role.get(0))))
+                .toList();
     }
 
     /** Whether a YAML document describes a Compose project, or a release on Kubernetes. */

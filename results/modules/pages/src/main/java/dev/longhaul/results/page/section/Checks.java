@@ -124,7 +124,7 @@ final class Checks {
                     limit);
             all.add(!missedRto(fault)
                     ? check
-                    : check.found("RTO missed: " + subject.kind(fault),
+                    : check.because(assessment.explainWorst(fault::equals)).found("RTO missed: " + subject.kind(fault),
                             (partial(fault, waits).isPresent() ? "Some requests failed for" : "Clients waited")
                                     + " longer than the RTO of " + Numbers.duration(limit) + " in " + claim.misses()
                                     + " of " + trials(claim.trials()) + ". " + longest(fault, waits),
@@ -185,7 +185,8 @@ final class Checks {
             all.add(check);
         } else if (times.longest() >= SlowRecovery.SLOW && !missedRto(fault)) {
             boolean some = partial(fault, times).isPresent();
-            all.add(check.found((some ? "Some writes" : "Writes") + " did not resume: " + subject.kind(fault),
+            Check explained = check.because(assessment.explainWorst(fault::equals));
+            all.add(explained.found((some ? "Some writes" : "Writes") + " did not resume: " + subject.kind(fault),
                     (some ? "Some writes still failed" : "Clients still could not write")
                             + " when the observation ended in " + open.size() + " of " + trials(waits.size()) + ". "
                             + longest(fault, times),

@@ -118,7 +118,8 @@ public record FindingList(List<Entry> entries) {
             Check.Problem problem = first.check.problem().orElseThrow();
             return new Finding(id, first.subject.name(), problem.title(),
                     problem.evidence() + (others.isEmpty() ? "" : " Also found in " + Words.list(others) + "."),
-                    problem.remedy(), first.subject.conditions(), first.check.trials(), first.check.limit());
+                    problem.remedy(), first.subject.conditions(), first.check.trials(), first.check.limit(),
+                    first.check.cause());
         });
     }
 

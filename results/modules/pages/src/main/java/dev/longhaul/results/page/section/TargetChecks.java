@@ -26,7 +26,8 @@ final class TargetChecks {
 
     private static Check found(Subject subject, Check check, FaultRow worst, int stopped) {
         boolean partial = worst.partial().isPresent();
-        return check.found((partial ? "Partial outage: " : "Single point of failure: ") + ServiceText.fault(worst),
+        Check explained = check.because(subject.assessment().figures().causes().ofTrial(worst.trial()));
+        return explained.found((partial ? "Partial outage: " : "Single point of failure: ") + ServiceText.fault(worst),
                 (partial ? "Some writes failed" : "Writes stopped") + " until the heal in " + stopped + " of "
                         + Words.count(check.trials(), "trial", "trials") + ". Worst case: "
                         + ServiceText.worstCase(worst) + ".",
