@@ -205,7 +205,7 @@ class SharedPagesTest {
     void theBaselineOfAnEarlierReleaseIsNotQuoted(String check, String evidence) throws IOException {
         copy(STORED.resolve("shard"));
         Finding finding = new Finding("other/etcd/" + check, "etcd", "Its title", evidence, "", "", 1, 0,
-                Optional.empty());
+                Optional.empty(), Optional.empty());
         new RecordInputs("", "", List.of(new FindingList.Baseline("old", "", List.of(finding), List.of())))
                 .write(folder);
         assertThat(pages()).contains(evidence.substring(0, 9)).doesNotContain(MARKER);

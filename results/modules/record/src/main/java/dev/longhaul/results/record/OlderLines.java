@@ -273,6 +273,7 @@ public final class OlderLines {
             older.putIfAbsent("trial_settings", older.objectNode());
             older.putIfAbsent("product_settings", older.objectNode());
             older.putIfAbsent("kernel", older.objectNode());
+            older.putIfAbsent("cures", older.nullNode());
             older.putIfAbsent("services", older.arrayNode());
             older.putIfAbsent("companions", older.arrayNode());
             older.putIfAbsent("roles", older.arrayNode());

@@ -1,6 +1,7 @@
 package dev.longhaul.results.record;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.longhaul.results.record.cure.CureRecord;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -152,6 +153,11 @@ public record RunHeader(int format, String id, String startedAt, String command,
     /** What stood in the place of a cell's nodes, where the run says more of it than the name. */
     public Optional<SystemRecord> system(Cell cell) {
         return systems.stream().filter(one -> one.name().equals(cell.system())).findFirst();
+    }
+
+    /** Returns what a report can propose to change in a configuration's system. */
+    public CureRecord cures(Cell cell) {
+        return system(cell).flatMap(SystemRecord::cures).orElse(CureRecord.NONE);
     }
 
     /** Returns a configuration's chosen and non-default settings; none in older runs. */

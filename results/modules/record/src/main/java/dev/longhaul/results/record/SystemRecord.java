@@ -2,6 +2,7 @@ package dev.longhaul.results.record;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.longhaul.results.record.cure.CureRecord;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +39,7 @@ import java.util.stream.Collectors;
  * @param disabled the features that its descriptor is known to lack; empty in older runs
  * @param images those of its nodes and supporting processes; none unless Longhaul started containers
  * @param productSettings those of each configuration, by {@link Timeouts#label()}; empty in older runs
+ * @param cures what a report can propose to change; nothing in older runs
  */
 public record SystemRecord(String name, String title, String version, String licence, String image, String links,
         Timeouts shipped, boolean alone, FollowerTimer timer, Map<String, String> settings, boolean leaderless,
@@ -51,7 +53,8 @@ public record SystemRecord(String name, String title, String version, String lic
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean linkFaults,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean followerLinks,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Feature> disabled, List<ImageRecord> images,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, List<Setting>> productSettings) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, List<Setting>> productSettings,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Optional<CureRecord> cures) {
     /** The category of the built-in Raft and Paxos nodes. */
     public static final String BUILT_IN_CATEGORY = "key-value store";
 
@@ -113,9 +116,9 @@ public record SystemRecord(String name, String title, String version, String lic
     /** Creates the record of a system without sysctls, as older releases did. See {@link #withImages}. */
     public SystemRecord(String name, String title, String version, String licence, String image, String links,
             Timeouts shipped, boolean alone, FollowerTimer timer, Map<String, String> settings, boolean leaderless) {
-        this(name, title, version, licence, image, links, shipped, alone, timer, settings, leaderless, "",
-                Map.of(), Map.of(), List.of(), Optional.empty(), "", Map.of(), Optional.empty(), List.of(), List.of(),
-                false, false, List.of(), OlderSystems.images(image), Map.of());
+        this(name, title, version, licence, image, links, shipped, alone, timer, settings, leaderless, "", Map.of(),
+                Map.of(), List.of(), Optional.empty(), "", Map.of(), Optional.empty(), List.of(), List.of(), false,
+                false, List.of(), OlderSystems.images(image), Map.of(), Optional.empty());
     }
 
     /** One that has leaders. */
@@ -127,30 +130,30 @@ public record SystemRecord(String name, String title, String version, String lic
     /** Returns this record with the images of its containers. */
     public SystemRecord withImages(List<ImageRecord> used) {
         String text = used.stream().map(ImageRecord::text).collect(Collectors.joining(", "));
-        return new SystemRecord(name, title, version, licence, text, links, shipped, alone, timer, settings,
-                leaderless, descriptor, sysctls, kernel, services, fill, category, trialSettings, routing, companions,
-                roles, linkFaults, followerLinks, disabled, used, productSettings);
+        return new SystemRecord(name, title, version, licence, text, links, shipped, alone, timer, settings, leaderless,
+                descriptor, sysctls, kernel, services, fill, category, trialSettings, routing, companions, roles,
+                linkFaults, followerLinks, disabled, used, productSettings, cures);
     }
 
     /** Returns this record with the given descriptor file and sysctls. */
     public SystemRecord withSysctls(String file, Map<String, String> chosen) {
         return new SystemRecord(name, title, version, licence, image, links, shipped, alone, timer, settings,
                 leaderless, file, chosen, kernel, services, fill, category, trialSettings, routing, companions, roles,
-                linkFaults, followerLinks, disabled, images, productSettings);
+                linkFaults, followerLinks, disabled, images, productSettings, cures);
     }
 
     /** Returns this record with the values that were read from the kernel. */
     public SystemRecord withKernel(Map<String, String> read) {
         return new SystemRecord(name, title, version, licence, image, links, shipped, alone, timer, settings,
                 leaderless, descriptor, sysctls, read, services, fill, category, trialSettings, routing, companions,
-                roles, linkFaults, followerLinks, disabled, images, productSettings);
+                roles, linkFaults, followerLinks, disabled, images, productSettings, cures);
     }
 
     /** Returns this record as that of a Compose project whose node {@code i} is the service {@code names.get(i)}. */
     public SystemRecord withServices(List<String> names) {
         return new SystemRecord(name, title, version, licence, image, links, shipped, alone, timer, settings,
                 leaderless, descriptor, sysctls, kernel, names, fill, category, trialSettings, routing, companions,
-                roles, linkFaults, followerLinks, disabled, images, productSettings);
+                roles, linkFaults, followerLinks, disabled, images, productSettings, cures);
     }
 
     /** Returns the record of this system with a fill, under the name that the fill gives it. */
@@ -158,62 +161,69 @@ public record SystemRecord(String name, String title, String version, String lic
         return new SystemRecord(data.variant(), title + ", filled with " + data.label(), version, licence, image, links,
                 shipped, alone, timer, settings, leaderless, descriptor, sysctls, kernel, services, Optional.of(data),
                 category, trialSettings, routing, companions, roles, linkFaults, followerLinks, disabled, images,
-                productSettings);
+                productSettings, cures);
     }
 
     /** Returns this record with the given category. */
     public SystemRecord withCategory(String job) {
         return new SystemRecord(name, title, version, licence, image, links, shipped, alone, timer, settings,
-                leaderless, descriptor, sysctls, kernel, services, fill, job, trialSettings, routing, companions,
-                roles, linkFaults, followerLinks, disabled, images, productSettings);
+                leaderless, descriptor, sysctls, kernel, services, fill, job, trialSettings, routing, companions, roles,
+                linkFaults, followerLinks, disabled, images, productSettings, cures);
     }
 
     /** Returns this record as a merged run has it: with the settings of its trials, and the name that they give it. */
     public SystemRecord withTrialSettings(String variant, Map<String, String> shared) {
         return new SystemRecord(variant, title, version, licence, image, links, shipped, alone, timer, settings,
                 leaderless, descriptor, sysctls, kernel, services, fill, category, shared, routing, companions, roles,
-                linkFaults, followerLinks, disabled, images, productSettings);
+                linkFaults, followerLinks, disabled, images, productSettings, cures);
     }
 
     /** Returns this record with the routing of its clients. */
     public SystemRecord withRouting(Routing used) {
         return new SystemRecord(name, title, version, licence, image, links, shipped, alone, timer, settings,
                 leaderless, descriptor, sysctls, kernel, services, fill, category, trialSettings, Optional.of(used),
-                companions, roles, linkFaults, followerLinks, disabled, images, productSettings);
+                companions, roles, linkFaults, followerLinks, disabled, images, productSettings, cures);
     }
 
     /** Returns this record with the roles of its processes. */
     public SystemRecord withRoles(List<RoleRecord> found) {
         return new SystemRecord(name, title, version, licence, image, links, shipped, alone, timer, settings,
                 leaderless, descriptor, sysctls, kernel, services, fill, category, trialSettings, routing, companions,
-                found, linkFaults, followerLinks, disabled, images, productSettings);
+                found, linkFaults, followerLinks, disabled, images, productSettings, cures);
     }
 
     /** Returns this record with the processes beside its nodes. */
     public SystemRecord withCompanions(List<CompanionRecord> placed) {
         return new SystemRecord(name, title, version, licence, image, links, shipped, alone, timer, settings,
                 leaderless, descriptor, sysctls, kernel, services, fill, category, trialSettings, routing, placed,
-                roles, linkFaults, followerLinks, disabled, images, productSettings);
+                roles, linkFaults, followerLinks, disabled, images, productSettings, cures);
     }
 
     /** Returns this record as that of a system whose required faults include cuts of links. */
     public SystemRecord withLinkFaults() {
         return new SystemRecord(name, title, version, licence, image, links, shipped, alone, timer, settings,
                 leaderless, descriptor, sysctls, kernel, services, fill, category, trialSettings, routing, companions,
-                roles, true, true, disabled, images, productSettings);
+                roles, true, true, disabled, images, productSettings, cures);
     }
 
     /** Returns this record with the features that were off. */
     public SystemRecord withDisabled(List<Feature> off) {
         return new SystemRecord(name, title, version, licence, image, links, shipped, alone, timer, settings,
                 leaderless, descriptor, sysctls, kernel, services, fill, category, trialSettings, routing, companions,
-                roles, linkFaults, followerLinks, off, images, productSettings);
+                roles, linkFaults, followerLinks, off, images, productSettings, cures);
     }
 
     /** Returns this record with the settings of its configurations. */
     public SystemRecord withProductSettings(Map<String, List<Setting>> byTimeouts) {
         return new SystemRecord(name, title, version, licence, image, links, shipped, alone, timer, settings,
                 leaderless, descriptor, sysctls, kernel, services, fill, category, trialSettings, routing, companions,
-                roles, linkFaults, followerLinks, disabled, images, byTimeouts);
+                roles, linkFaults, followerLinks, disabled, images, byTimeouts, cures);
+    }
+
+    /** Returns this record with its cures. */
+    public SystemRecord withCures(CureRecord known) {
+        return new SystemRecord(name, title, version, licence, image, links, shipped, alone, timer, settings,
+                leaderless, descriptor, sysctls, kernel, services, fill, category, trialSettings, routing, companions,
+                roles, linkFaults, followerLinks, disabled, images, productSettings, Optional.of(known));
     }
 }

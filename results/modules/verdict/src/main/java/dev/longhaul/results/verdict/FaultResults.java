@@ -7,6 +7,7 @@ import dev.longhaul.results.figure.run.TestedFault;
 import dev.longhaul.results.record.FaultRecord;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.verdict.CriterionResult.Outcome;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -18,6 +19,7 @@ import java.util.stream.Stream;
 /** Groups the trials of one configuration by the fault that they injected. */
 public final class FaultResults {
     private final FaultStandard cluster;
+    private final List<JudgedOutage> missedOutages = new ArrayList<>();
     private final Map<String, FaultResult> byTrial = new LinkedHashMap<>();
 
     public FaultResults(Run run, Assessment assessment) {
@@ -31,14 +33,17 @@ public final class FaultResults {
         boolean missesRpo = assessment.claims(Criterion.RPO).stream().anyMatch(claim -> claim.misses() > 0);
 
         for (JudgedOutage outage : assessment.confidence().outages()) {
-            FaultRecord injected = faults.get(outage.trial());
-            if (injected == null) {
-                continue;
-            }
             Optional<FaultRow> row = Optional.ofNullable(rows.get(outage.trial()));
             boolean hitLeader = row.isPresent() && !row.get().leadership().timeToLeader().isEmpty();
             boolean lasted = row.isPresent() && row.get().stoppedWrites();
             long lost = missesRpo && row.isPresent() ? row.get().lostWrites().orElse(0) : 0;
+            if (outage.outcome() == Outcome.MISSED || lasted) {
+                missedOutages.add(outage);
+            }
+            FaultRecord injected = faults.get(outage.trial());
+            if (injected == null) {
+                continue;
+            }
             TestedFault.of(outage.kind(), injected, cluster, hitLeader).ifPresent(
                     fault -> byTrial.merge(outage.trial(), result(fault, outage, lasted, lost), FaultResults::worse));
         }
@@ -55,6 +60,11 @@ public final class FaultResults {
     private static FaultResult worse(FaultResult one, FaultResult other) {
         return Stream.of(one, other).max(Comparator.comparingInt((FaultResult result) -> result.missed() - result.met())
                 .thenComparingLong(FaultResult::downtime)).orElseThrow();
+    }
+
+    /** Returns the outages that missed the RTO or lasted until the heal, the worst first. */
+    public List<JudgedOutage> missedOutages() {
+        return missedOutages.stream().sorted(JudgedOutage.SEVERITY.reversed()).toList();
     }
 
     /** Returns the result of one trial; empty if it had no single fault. */

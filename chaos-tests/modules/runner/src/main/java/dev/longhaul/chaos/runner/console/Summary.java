@@ -106,6 +106,8 @@ public final class Summary {
         lines.addAll(gaps(analysis.run()));
         SystemNotes.of(facts, RunEvent.Note.Kind.WARNING)
                 .forEach(note -> lines.add(TerminalText.paragraph("Warning: " + note)));
+        CureLines.retest(facts, report.resolveSibling("")).ifPresent(lines::add);
+        lines.addAll(CureLines.cures(facts));
         exitReason(facts).ifPresent(lines::add);
         Path decision = report.resolveSibling(PageFiles.DECISION);
         if (Files.exists(decision)) {

@@ -14,6 +14,7 @@ import dev.longhaul.results.page.document.Words;
 import dev.longhaul.results.page.section.BeforeAfter;
 import dev.longhaul.results.page.section.Finding;
 import dev.longhaul.results.page.section.FindingList;
+import dev.longhaul.results.page.section.Prescription;
 import dev.longhaul.results.page.section.RecordInputs;
 import dev.longhaul.results.page.section.Subject;
 import dev.longhaul.results.page.text.CoverageText;
@@ -245,7 +246,7 @@ public final class RecordPage {
                     + "needs at least three trials of each missed fault, and no fewer than the baseline had.");
         }
         BeforeAfter.grid(facts, inputs).ifPresent(section::grid);
-        Grid grid = Grid.plain("Finding", "Evidence", "Remedy", "Owner", "Due date").styled("findings");
+        Grid grid = Grid.plain("Finding", "Evidence", "Cure", "Owner", "Due date").styled("findings");
         for (FindingList.Entry entry : findings.entries()) {
             Finding finding = entry.finding();
             boolean fixed = entry.status() == FindingList.Status.FIXED;
@@ -259,5 +260,20 @@ public final class RecordPage {
                     Value.of(fixed ? "–" : finding.remedy()), Value.of(""), Value.of("")));
         }
         section.grid(grid);
+        retest(section);
+    }
+
+    /** A table's cell cannot hold lines to copy. */
+    private void retest(Section section) {
+        List<Prescription> cures = findings.entries().stream().filter(entry -> entry.retest().isEmpty())
+                .flatMap(entry -> entry.finding().cure().stream()).toList();
+        List<String> entries = cures.stream().map(Prescription::study).filter(lines -> !lines.isEmpty()).distinct()
+                .toList();
+        if (!entries.isEmpty()) {
+            section.text("To apply the cures, replace these entries under “candidates” in the study:")
+                    .code(String.join("\n", entries));
+        }
+        cures.stream().map(Prescription::retest).filter(command -> !command.isEmpty()).findFirst().ifPresent(
+                command -> section.text("After the change, this runs the missed faults first:").code(command));
     }
 }

@@ -12,6 +12,7 @@ import java.util.Optional;
  * @param cause of the problem, if that is an outage
  */
 record Check(String name, int trials, long worst, long limit, Optional<Problem> problem, Optional<Explanation> cause) {
+    /** @param remedy empty if the cure of the cause is all that there is to say */
     record Problem(String title, String evidence, String remedy) {}
 
     static Check of(String name, long trials) {

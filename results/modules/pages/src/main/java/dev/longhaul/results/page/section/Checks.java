@@ -93,10 +93,9 @@ final class Checks {
         boolean failed = assessment.status().rejects();
         if (failed && all.stream()
                 .allMatch(one -> one.problem().isEmpty() || one.name().equals(TimelineChecks.REJECTED))) {
-            all.add(Check.of("verdict", Math.max(1, valid)).found("The cluster does not work in this topology",
-                    Words.sentence(VerdictWords.reason(subject.facts(), figures.result())) + ".",
-                    "Place the voters so that a quorum survives the loss of any region, and set the election timeout "
-                            + "well above the longest RTT. “longhaul advise” recommends a timeout."));
+            Check check = Check.of("verdict", Math.max(1, valid)).because(assessment.explainWorst());
+            all.add(check.found("The cluster does not work in this topology",
+                    Words.sentence(VerdictWords.reason(subject.facts(), figures.result())) + ".", ""));
         } else if (!failed && assessment.status() != Status.UNKNOWN) {
             all.add(Check.of("verdict", valid));
         }
@@ -170,7 +169,10 @@ final class Checks {
                     : check.found(Words.sentence(ObjectiveText.result(result)),
                             Words.sentence(ObjectiveText.evidence(subject.facts().header(), subject.cell(), result))
                                     + ".",
-                            "Test other timeouts or a topology with shorter RTTs. “longhaul advise” compares them."));
+                            result.criterion() == Criterion.LOAD
+                                    ? "Add capacity, or keep the leader near its storage."
+                                    : "Test other timeouts or a topology with shorter RTTs. “longhaul advise” compares"
+                                            + " them."));
         }
     }
 
@@ -190,16 +192,19 @@ final class Checks {
                     (some ? "Some writes still failed" : "Clients still could not write")
                             + " when the observation ended in " + open.size() + " of " + trials(waits.size()) + ". "
                             + longest(fault, times),
-                    deadPod(fault, times).orElse(
-                            "Check that a quorum survives this fault, and that clients try the surviving nodes.")));
+                    deadPod(fault, times).orElse("")));
         }
     }
 
+    /** Returns a scenario's own remedy, or where to look for an unknown cause. Any other outage gets its cure. */
     private String rtoRemedy(TrialKind fault, Sample waits) {
         if (fault == TrialKind.SCHEDULE && !subject.facts().figures(subject.cell()).procedures().isEmpty()) {
             return Remedy.of(subject.facts(), subject.cell()).map(Remedy::report)
                     .orElse("The report’s timeline shows the step that began"
                             + " the outage. Change that step, or automate the steps that end the outage.");
+        }
+        if (assessment.explainWorst(fault::equals).filter(outage -> outage.main().known()).isPresent()) {
+            return "";
         }
         Optional<String> requests = new OutageText(subject.facts(), subject.cell()).singledOut(fault);
         if (requests.isPresent()) {
@@ -211,14 +216,7 @@ final class Checks {
                 .anyMatch(outage -> outage.length().least() >= waits.longest())) {
             return "The longest outage did not begin at a fault. Find its cause in the nodes’ logs.";
         }
-        if (new OperatorText(figures).failsOverByHand(fault)) {
-            return "Shorten the manual failover, or choose a deployment that fails over automatically.";
-        }
-        return waits.censoredCount() > 0
-                ? "Service had not resumed when a trial ended. Check that a quorum survives this fault, and that "
-                        + "clients try the surviving nodes."
-                : "Shorten the failure detection timeout and the clients’ request timeout. Then check in a new run "
-                        + "that no spurious elections occur.";
+        return "";
     }
 
     private void revocation() {

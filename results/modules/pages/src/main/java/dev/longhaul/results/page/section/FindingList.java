@@ -2,13 +2,19 @@ package dev.longhaul.results.page.section;
 
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
+import dev.longhaul.results.figure.cause.Explanation;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.page.document.Words;
+import dev.longhaul.results.page.text.CureText;
 import dev.longhaul.results.page.text.Facts;
 import dev.longhaul.results.record.EarlierVariant;
 import dev.longhaul.results.record.RunFormatException;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.RunReader;
+import dev.longhaul.results.record.TrialKind;
+import dev.longhaul.results.verdict.Assessment;
+import dev.longhaul.results.verdict.Cure;
+import dev.longhaul.results.verdict.CureFinder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.OffsetDateTime;
@@ -116,11 +122,25 @@ public record FindingList(List<Entry> entries) {
         List<String> others = found.stream().skip(1).map(one -> one.subject.name()).toList();
         return found.stream().findFirst().map(first -> {
             Check.Problem problem = first.check.problem().orElseThrow();
+            boolean needsCure = problem.remedy().isEmpty();
+            Cure cure = needsCure ? cure(first) : Cure.UNKNOWN;
             return new Finding(id, first.subject.name(), problem.title(),
                     problem.evidence() + (others.isEmpty() ? "" : " Also found in " + Words.list(others) + "."),
-                    problem.remedy(), first.subject.conditions(), first.check.trials(), first.check.limit(),
-                    first.check.cause());
+                    needsCure ? CureText.whole(cure) : problem.remedy(), first.subject.conditions(),
+                    first.check.trials(), first.check.limit(), first.check.cause(),
+                    first.check.cause().map(_ -> Prescription.of(first.subject, cure)));
         });
+    }
+
+    /** One kind of trial can miss the RTO at several targets, each for a cause of its own. */
+    private static Cure cure(Checked found) {
+        Assessment candidate = found.subject.assessment();
+        List<Explanation> outages = new ArrayList<>(found.check.cause().stream().toList());
+        if (!outages.isEmpty() && found.check.limit() > 0) {
+            TrialKind kind = outages.getFirst().kind();
+            candidate.explainMisses().stream().filter(miss -> miss.kind() == kind).forEach(outages::add);
+        }
+        return CureFinder.of(found.subject.facts().analysis.run(), candidate, outages);
     }
 
     public long count(Status status) {

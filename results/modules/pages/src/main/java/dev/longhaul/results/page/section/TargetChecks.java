@@ -31,17 +31,6 @@ final class TargetChecks {
                 (partial ? "Some writes failed" : "Writes stopped") + " until the heal in " + stopped + " of "
                         + Words.count(check.trials(), "trial", "trials") + ". Worst case: "
                         + ServiceText.worstCase(worst) + ".",
-                DeadPod.of(subject.facts(), subject.cell(), worst).map(DeadPod::text)
-                        .orElseGet(() -> remedy(subject, worst.target())));
-    }
-
-    private static String remedy(Subject subject, FaultRow.Target target) {
-        if (subject.assessment().figures().result().targets().failsWithLeader()) {
-            return "Check that clients and load balancers drop the failed leader, and find the new one.";
-        }
-        return target.wholeRegion()
-                ? "Place a quorum and an instance of every service outside " + target.name() + "."
-                : "Run a second instance of " + target.name() + " in another region, and make its clients fail over "
-                        + "to that instance.";
+                DeadPod.of(subject.facts(), subject.cell(), worst).map(DeadPod::text).orElse(""));
     }
 }

@@ -61,7 +61,7 @@ public final class CauseText {
     }
 
     /** The services etcd1, etcd2 and etcd3 are all "etcd". */
-    private static String role(String process) {
+    static String role(String process) {
         return process.replaceFirst("(?<=[a-zA-Z])[-_]?\\d+$", "");
     }
 

@@ -16,11 +16,15 @@ public final class ResumeCommand {
     /** Chaos mode, scenarios and JUnit tests refuse {@code -Dadd}. */
     private static final Pattern TAKES_ADD = Pattern.compile("(?s)(?:(?! -D).)* (?:run|-Pcross-region|(?:-P)?decision)"
             + "(?: -D.*)?");
-    /** Other quoted values are matched too, so that they stay whole. Older releases did not quote spaces. */
-    private static final Pattern SEED_OR_ADD = Pattern
-            .compile("(\\\\'|'[^']*')| -D(?:seed|add)=(?:(?:'[^']*'|\\\\')+|.*?)(?= -D|$)");
+    private static final Pattern SEED_OR_ADD = properties("seed|add");
+    private static final Pattern BASELINE = properties("baseline");
 
     private ResumeCommand() {
+    }
+
+    /** Other quoted values are matched too, so that they stay whole. Older releases did not quote spaces. */
+    private static Pattern properties(String names) {
+        return Pattern.compile("(\\\\'|'[^']*')| -D(?:" + names + ")=(?:(?:'[^']*'|\\\\')+|.*?)(?= -D|$)");
     }
 
     /** Returns the command that runs the trials that a stopped run lacks; empty if it lacks none, or cannot go on. */
@@ -43,14 +47,38 @@ public final class ResumeCommand {
         return adding(command, shared(run));
     }
 
+    /** Returns the command that retests a run after a change; empty if its kind of run takes no baseline. */
+    public static Optional<String> retesting(Run run) {
+        return retesting(run.header(), local(run.directory()));
+    }
+
+    /** The same for a page. */
+    public static Optional<String> retestingForPage(Run run) {
+        return retesting(run.header(), shared(run));
+    }
+
+    /** Only a study keeps a changed candidate's trials apart from its earlier ones, and so can keep the others. */
+    private static Optional<String> retesting(RunHeader run, String directory) {
+        if (!TAKES_ADD.matcher(run.command()).matches()) {
+            return Optional.empty();
+        }
+        String command = BASELINE.matcher(run.command()).replaceAll("$1");
+        String again = run.settings().containsKey("study") ? adding(command, directory) : afresh(command);
+        return Optional.of(again + " -Dbaseline=" + quoted(directory));
+    }
+
     /** Returns a stored command without its {@code -Dadd}, and without the seed, which would repeat its trials. */
     public static String afresh(String command) {
         return SEED_OR_ADD.matcher(CommandText.shown(Shard.removeFrom(command))).replaceAll("$1");
     }
 
     private static String adding(String command, String directory) {
+        return afresh(command) + " -Dadd=" + quoted(directory);
+    }
+
+    private static String quoted(String directory) {
         boolean plain = directory.matches("[\\w./:,=+-]*");
-        return afresh(command) + " -Dadd=" + (plain ? directory : "'" + directory.replace("'", "'\\''") + "'");
+        return plain ? directory : "'" + directory.replace("'", "'\\''") + "'";
     }
 
     private static Optional<String> ofStopped(RunHeader run, String directory) {

@@ -1,0 +1,43 @@
+package dev.longhaul.results.page.text;
+
+import dev.longhaul.results.figure.cause.Explanation;
+import dev.longhaul.results.page.document.Words;
+import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.Run;
+import dev.longhaul.results.verdict.Assessment;
+import dev.longhaul.results.verdict.Cure;
+import dev.longhaul.results.verdict.CureFinder;
+import dev.longhaul.results.verdict.FaultResult;
+import dev.longhaul.results.verdict.FaultResults;
+import dev.longhaul.results.verdict.JudgedOutage;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A candidate's worst missed outage, for a reader who knows no trial or property. The first three are phrases for a
+ * table, without a period.
+ *
+ * @param price sentences; empty without a cure
+ */
+public record WhyNot(String fault, String cause, String cure, String price) {
+    /** Returns nothing unless an outage missed the RTO, or lasted until the heal. */
+    public static Optional<WhyNot> of(Facts facts, Cell cell) {
+        Run run = facts.analysis.run();
+        Assessment candidate = facts.evaluation().assessment(cell);
+        FaultResults faults = new FaultResults(run, candidate);
+        if (faults.missedOutages().isEmpty()) {
+            return Optional.empty();
+        }
+        JudgedOutage worst = faults.missedOutages().getFirst();
+        Explanation why = candidate.explain(worst);
+        Cure cure = CureFinder.of(run, candidate, List.of(why));
+        String fault = faults.ofTrial(worst.trial()).map(FaultResult::fault).map(MissText::fault)
+                .orElseGet(() -> Words.kind(worst.kind(), run.header(), cell));
+        return Optional.of(new WhyNot(Words.sentence(fault) + ": down for " + Words.longest(worst.time()),
+                Words.sentence(CauseText.cause(why)), CureText.brief(cure), CureText.price(cure)));
+    }
+
+    public String line() {
+        return fault + ". " + cause + ". Cure: " + cure + ".";
+    }
+}
