@@ -95,6 +95,29 @@ operations:
     teardown:
       - {ask: "DELETE /v1/sys/mounts/${prefix}-pki", headers: {X-Vault-Token: "${secret.token}"}, within: 10 min}
 
+# The login of the probes and of a study's load. Like most real ones, it stores a service token and its lease. The
+# server removes both after 5 s, so they do not pile up, and their removal is part of the load.
+login:
+  setup:
+    # 400 means that an earlier attempt has succeeded without an answer.
+    - ask: POST /v1/sys/auth/${prefix}-probe
+      headers: {X-Vault-Token: "${secret.token}"}
+      body: '{"type":"approle"}'
+      status: [204, 400]
+    # Logins that fail during an outage must not lock the role.
+    - ask: POST /v1/sys/auth/${prefix}-probe/tune
+      headers: {X-Vault-Token: "${secret.token}"}
+      body: '{"user_lockout_config":{"lockout_disable":true}}'
+    - ask: POST /v1/auth/${prefix}-probe/role/app
+      headers: {X-Vault-Token: "${secret.token}"}
+      body: '{"role_id":"app","token_type":"service","token_ttl":"5s","token_max_ttl":"5s"}'
+    - ask: POST /v1/auth/${prefix}-probe/role/app/secret-id
+      headers: {X-Vault-Token: "${secret.token}"}
+      keep: {probeSecret: /data/secret_id}
+  ask: POST /v1/auth/${prefix}-probe/login
+  headers: {X-Vault-Token: ""}
+  body: '{"role_id":"app","secret_id":"${secret.probeSecret}"}'
+
 # An example. Set -Dapp.mix from your audit log.
 mix: {read: 75, login: 10, renew: 10, write: 5}
 renewal: renew

@@ -49,6 +49,14 @@ public final class Configuration {
         return Latencies.of(clusters);
     }
 
+    List<Values> loginLatencies() {
+        return Logins.latencies(clusters);
+    }
+
+    Value loginDowntime() {
+        return clusters.stream().map(Logins::downtime).reduce(Value.exactly(0), Value::max);
+    }
+
     public Value elections() {
         return clusters.stream().map(cluster -> new Elections(cluster).count()).reduce(Value.exactly(0),
                 Value::plus);

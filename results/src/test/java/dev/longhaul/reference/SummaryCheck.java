@@ -74,6 +74,7 @@ public final class SummaryCheck {
         atMost("figure_partial_outage_ms", raw.longestPossibleOutage());
         atMost("figure_partial_outage_over_ms", raw.longestPossibleOutage());
         median("figure_write_latency", raw.writeLatencies());
+        logins(raw);
         number("figure_lost_writes", Value.exactly(raw.lostWrites()), 1);
         number("quiet_s", raw.steadyState(), Cluster.SECOND);
         if (!raw.hasTargets()) {
@@ -82,6 +83,17 @@ public final class SummaryCheck {
         }
         boolean untilHeal = !row.getOrDefault("figure_split_brain_over_ms", "").isEmpty();
         number(untilHeal ? "figure_split_brain_over_ms" : "figure_split_brain_ms", raw.splitBrain(), MILLISECOND);
+    }
+
+    /** The summaries of older releases lack these columns. */
+    private void logins(Configuration raw) {
+        if (!row.containsKey("figure_login_latency_n")) {
+            return;
+        }
+        median("figure_login_latency", raw.loginLatencies());
+        boolean untilHeal = !row.get("figure_login_downtime_over_ms").isEmpty();
+        number(untilHeal ? "figure_login_downtime_over_ms" : "figure_login_downtime_ms", raw.loginDowntime(),
+                MILLISECOND);
     }
 
     /** The figure is the highest median of any group, and its sample size is that group's. */

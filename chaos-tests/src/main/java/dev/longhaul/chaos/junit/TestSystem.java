@@ -63,7 +63,8 @@ record TestSystem(List<SystemRecord> records, Map<String, String> notes, Start s
     private static TestSystem beside(ClusterChoice choice, SystemDescriptor system, Backend backend) {
         SystemRecord record = new SystemRecord(system.name(), system.title(), system.version(), system.licence(), "",
                 backend.links(false), system.timing().orElseThrow().usual(), system.roles().alone(),
-                system.timing().orElseThrow().timer()).withCategory(system.category()).withRouting(system.routing());
+                system.timing().orElseThrow().timer()).withCategory(system.category())
+                .withRouting(system.routing(), system.clients(0));
         return new TestSystem(List.of(record), Map.of(),
                 start(choice, new DescribedSystem(system, List.of(NO_IMAGE)), backend));
     }

@@ -9,11 +9,18 @@ import dev.longhaul.regions.World;
 import dev.longhaul.results.figure.run.Coverage;
 import dev.longhaul.results.figure.run.FaultRow;
 import dev.longhaul.results.figure.run.FaultStandard;
+import dev.longhaul.results.figure.run.LinkCut;
 import dev.longhaul.results.figure.run.RequiredFault;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.page.Report;
+import dev.longhaul.results.page.text.ClientText;
+import dev.longhaul.results.page.text.Facts;
+import dev.longhaul.results.record.FaultRecord;
 import dev.longhaul.results.record.RoleRecord;
+import dev.longhaul.results.record.Routing;
+import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.ServiceInstance;
+import dev.longhaul.results.record.SystemRecord;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.verdict.Assessment;
 import dev.longhaul.results.verdict.Status;
@@ -52,6 +59,7 @@ class CutLinksCalibrationTest {
 
     @TempDir
     private Path folder;
+    private Analysis recorded;
 
     static LongStream seeds() {
         Long seed = Long.getLong("calibration.seed");
@@ -78,6 +86,12 @@ class CutLinksCalibrationTest {
                             List.of()));
                     setUp.accept(cluster);
                 }));
+        RunHeader header = analysis.run().header();
+        SystemRecord system = header.systems().getFirst().withRouting(
+                style == VirtualCase.Style.LEADER ? Routing.LEADER : Routing.STAY,
+                new SystemRecord.Clients(true, false, 0));
+        analysis = Analysis.of(analysis.run().withHeader(header.withSystems(List.of(system), header.inputs())));
+        recorded = analysis;
         Report.write(analysis, folder);
         return analysis.evaluation().assessments().getFirst();
     }
@@ -147,16 +161,35 @@ class CutLinksCalibrationTest {
     }
 
     @Test
-    void aFigureThatHoldsOnlyForTheProbesSaysSo() throws IOException {
+    void theWorkloadAndTheProbesTakeTheSameDetour() throws IOException {
         Assessment found = run(VirtualCase.Style.LEADER, "us-eu-ap", cluster -> cluster.forwards = true);
 
         assertThat(found.status()).isEqualTo(Status.PROVISIONAL);
         assertThat(found.figures().result().targets().covered().linkCuts()).hasSize(3)
                 .allMatch(cut -> cut.writes().longest() < 7 * Plant.SECOND);
-        assertThat(row(folder, LEADERS)).contains("clients in eu-west-1; probes via ap-northeast-1");
+        assertThat(row(folder, LEADERS)).contains("clients in eu-west-1; via ap-northeast-1");
         assertThat(row(folder, FOLLOWERS)).isEqualTo(FOLLOWERS + " no outage");
-        assertThat(page()).contains("With the link us-east-1–eu-west-1 or the link us-east-1–ap-northeast-1 cut",
-                "allow forwarding, as the probes did", "it covers only the probes");
+        assertThat(found.figures().result().targets().covered().cuts()).flatMap(LinkCut::detours).hasSize(2)
+                .noneMatch(LinkCut.Detour::probesOnly);
+        assertThat(page()).doesNotContainIgnoringCase("probes only").doesNotContain("only the probes");
+        assertThat(ClientText.sentence(new Facts(recorded)))
+                .isEqualTo("Clients use the leader, or else any node that forwards their requests.");
+        // Node 0 leads, and node 2 is in the third site.
+        FaultRecord cut = recorded.run().faults().stream().filter(fault -> fault.target().startsWith("between"))
+                .findFirst().orElseThrow();
+        assertThat(recorded.run().operations())
+                .filteredOn(request -> request.client().equals("eu-west-1") && request.end() < cut.healBegun()
+                        && request.t() > cut.inEffect() && !request.failed())
+                .isNotEmpty().allMatch(request -> request.node() == 2);
+    }
+
+    @Test
+    void clientsDoNotReturnToANearestNodeThatOnlyLooksHealthy() throws IOException {
+        Assessment found = run(VirtualCase.Style.NEAREST, "global-5", cluster -> cluster.moveLeader(4));
+
+        assertThat(found.status()).isEqualTo(Status.PROVISIONAL);
+        assertThat(found.figures().result().targets().covered().cuts()).flatMap(LinkCut::detours).isNotEmpty()
+                .noneMatch(LinkCut.Detour::probesOnly);
     }
 
     @Test

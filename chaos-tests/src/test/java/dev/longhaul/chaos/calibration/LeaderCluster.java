@@ -198,7 +198,7 @@ final class LeaderCluster extends VirtualNodes {
 
     private LoadSite site() {
         return new LoadSite(id(), spec.clients(), this::now, () -> trial, () -> view.leader(), sink::accept,
-                spec.stay(), true, false, view.isLeaderless(), sink::accept);
+                spec.stay(), true, false, view.isLeaderless(), true, false, sink::accept);
     }
 
     private Transport connect(int client, IntConsumer idleLost) {

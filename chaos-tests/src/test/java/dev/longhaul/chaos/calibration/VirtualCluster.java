@@ -73,6 +73,8 @@ final class VirtualCluster extends VirtualNodes {
     boolean forwards = true;
     /** Whether every node serves while a link is cut, by relaying requests through a third one. */
     boolean relays;
+    /** Whether the file has an application login. */
+    boolean logsIn;
     /** For how long other clusters keep this one from restarting nodes. */
     long turnWait;
 
@@ -274,7 +276,7 @@ final class VirtualCluster extends VirtualNodes {
 
         return new LoadSite(id(), spec.clients(), this::now, () -> trial, () -> view.leader(), sink::accept,
                 spec.stay(), true,
-                store.has(Program.Feature.LOCAL_READS), view.isLeaderless(), sink::accept);
+                store.has(Program.Feature.LOCAL_READS), view.isLeaderless(), true, logsIn, sink::accept);
     }
 
     private Transport.Maker transports() {

@@ -4,6 +4,7 @@ import dev.longhaul.chaos.client.Login;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 
 /** The login of a {@link CalibrationStore}. A token is the time at which it was issued. */
 final class VirtualLogin implements Login {
@@ -21,6 +22,17 @@ final class VirtualLogin implements Login {
     /** The credential has no uses left from this time on. */
     void useUpAt(long time) {
         refusedFrom = time;
+    }
+
+    /** Serves an application's login, or rejects it with a status. */
+    void answer(IntConsumer reject, Runnable serve) {
+        if (cluster.store().failsLogin()) {
+            reject.accept(503);
+        } else if (cluster.now() >= refusedFrom) {
+            reject.accept(400);
+        } else {
+            serve.run();
+        }
     }
 
     long token() {

@@ -185,6 +185,8 @@ final class VirtualTransport implements Transport {
                 keepAlive &= !fresh || plant.behavior() != Behavior.NEW_CONNECTIONS_DOWN
                         || !store.fails("", false, true);
                 respond(Answer.Kind.DONE, store.latest(""));
+            } else if (call == Call.Named.LOGIN) {
+                cluster.login.answer(this::reject, () -> respond(Answer.Kind.DONE, store.latest("")));
             } else if (call instanceof Call.Named named && !store.fails("", true, fresh)) {
                 lease(named);
             } else if (call instanceof Call.Get get && !store.fails(get.key(), false, fresh)

@@ -6,6 +6,7 @@ import dev.longhaul.chaos.workload.Workload;
 import dev.longhaul.results.record.Invocation;
 import dev.longhaul.results.record.Operation;
 import dev.longhaul.results.record.Operation.Outcome;
+import dev.longhaul.results.record.Probe;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
@@ -80,13 +81,14 @@ public final class Client {
         interval = Math.round(1e9 / workload.rate());
         processes = new Processes(number, site.clients().size());
         // A load balancer closes idle connections, which is no reason to leave it.
-        transport = transports.of(number, mine.fixed() ? node -> {} : this::lost);
+        Transport direct = transports.of(number, mine.fixed() ? node -> {} : this::lost);
+        aim = NodeChooser.of(site, number, direct, transports,
+                new NodeChooser.Search(searchPause(), LeaderAim.AVOID, direct::full, interval, workload.keyPrefix()),
+                this::dispatchWaiting);
+        transport = aim.route(direct);
         if (site.patient() && workload.rate() > MAX_POOLED_RATE) {
             transport.prepareForLoad(Long.MAX_VALUE);
         }
-        aim = NodeChooser.of(site, number, transport,
-                new NodeChooser.Search(searchPause(), LeaderAim.AVOID, transport::full, interval),
-                this::dispatchWaiting);
     }
 
     /** At full speed, a slow client would send a product far more status requests than operations. */
@@ -181,6 +183,14 @@ public final class Client {
     private void issue(ClientOperation op) {
         open.add(op);
         tally.started();
+        if (!op.logsIn()) {
+            recordStart(op);
+        }
+        op.timeout = transport.schedule(remaining(op), () -> giveUp(op));
+        dispatch(op);
+    }
+
+    private void recordStart(ClientOperation op) {
         if (op.writes()) {
             written.issued(op);
         }
@@ -188,8 +198,6 @@ public final class Client {
         site.history()
                 .accept(new Invocation(op.start, site.cluster(), op.trial, mine.region(), op.process, name(op),
                         op.key, op.value, op.leader));
-        op.timeout = transport.schedule(remaining(op), () -> giveUp(op));
-        dispatch(op);
     }
 
     /** How the history calls it: a read of which less is promised is held to no more. */
@@ -229,7 +237,8 @@ public final class Client {
     private int node(ClientOperation op) {
         boolean own = op.type == ClientOperation.Type.STALE_GET
                 || site.local() && site.stay().isPresent() && op.type == ClientOperation.Type.GET && !op.last;
-        return own ? aim.nodeOfStaleReads() : aim.node();
+        NodeChooser chooser = op.last ? aim.withoutDetours() : aim;
+        return own ? chooser.nodeOfStaleReads() : chooser.node();
     }
 
     private boolean sendable(ClientOperation op) {
@@ -279,9 +288,26 @@ public final class Client {
         op.attempt = null;
         op.timeout.cancel();
         open.remove(op);
-        if (outcome != Outcome.UNKNOWN) {
+        if (outcome != Outcome.UNKNOWN || op.logsIn()) {
             processes.release(op.process);
         }
+        if (op.logsIn()) {
+            recordLogin(op, outcome, answer);
+        } else {
+            recordEnd(op, outcome, answer);
+        }
+        tellIfQuiet();
+    }
+
+    private void recordLogin(ClientOperation op, Outcome outcome, Answer answer) {
+        tally.ended(op, outcome, false, transport.now());
+        boolean served = outcome == Outcome.OK;
+        String reason = served || answer.httpStatus() == 0 ? "" : Integer.toString(answer.httpStatus());
+        site.checks().accept(new Probe(op.start, site.cluster(), op.trial, mine.region(), Probe.Kind.LOAD_LOGIN, "",
+                false, served ? Probe.Result.OK : Probe.Result.FAILED, transport.now(), op.asked, "", reason));
+    }
+
+    private void recordEnd(ClientOperation op, Outcome outcome, Answer answer) {
         plan.ended(op, outcome, answer);
         if (site.local() || site.patient()) {
             compare(op, outcome, answer);
@@ -294,7 +320,6 @@ public final class Client {
                         op.key, op.writes() ? op.value : read, outcome, op.firstSent, transport.now(), op.asked,
                         answer.term(),
                         answer.ofTheKey() ? answer.version() : 0, op.leader));
-        tellIfQuiet();
     }
 
     /** A last read that found all that has been acknowledged shows that it is there, however little the system promises. */
@@ -372,7 +397,10 @@ public final class Client {
                     again();
                 }
                 case UNKNOWN -> {
-                    lost(node);
+                    // A node may fail only logins. Leaving it would turn that into an outage of everything.
+                    if (!op.logsIn()) {
+                        lost(node);
+                    }
                     end(op, Outcome.UNKNOWN, answer);
                 }
             }
@@ -382,7 +410,8 @@ public final class Client {
         public void failed(boolean sent) {
             over();
             // Requests from an outage can time out after it.
-            if (!site.staysWhileHealthy() || lastWritten[node] <= begun) {
+            boolean wroteSince = lastWritten[node] > begun;
+            if (!wroteSince || !site.staysWhileHealthy() && !op.logsIn()) {
                 aim.failed(node, begun);
             }
             if (mine.fixed() && !waiting.isEmpty()) {

@@ -43,7 +43,7 @@ public final class ClientGroup {
             RandomGenerator draws = random.apply(number);
             ClientTally tally = new ClientTally(number, site.clients().get(number).region());
             long first = site.now().getAsLong() + (long) (draws.nextDouble() * 1e9 / workload.rate());
-            OperationPlan plan = new OperationPlan(workload.of(number), name + "." + number, draws);
+            OperationPlan plan = new OperationPlan(workload.of(number), name + "." + number, draws, site.logsIn());
             tallies.add(tally);
             clients.add(new Client(number, site, workload, transports, plan, tally, first, written));
         }

@@ -15,7 +15,9 @@ final class ClientOperation {
         ADD("add"),
         DELETE("delete"),
         ACQUIRE("acquire"),
-        RELEASE("release");
+        RELEASE("release"),
+        /** Has no key, and is in no history. */
+        LOGIN("login");
 
         private final String text;
 
@@ -88,6 +90,10 @@ final class ClientOperation {
         this.process = process;
     }
 
+    boolean logsIn() {
+        return type == Type.LOGIN;
+    }
+
     boolean writes() {
         return type != Type.GET && type != Type.STALE_GET;
     }
@@ -101,6 +107,7 @@ final class ClientOperation {
             case APPEND -> new Call.Append(key, sent, remaining);
             case ADD -> new Call.Add(key, sent, remaining);
             case DELETE -> new Call.Delete(key, remaining);
+            case LOGIN -> Call.Named.LOGIN;
         };
     }
 }

@@ -31,19 +31,22 @@ import java.util.stream.IntStream;
  *            as long as the distance explains
  * @param local all reads are of a node's own state, as far as the system promises
  * @param leaderless nobody ever leads: any answer of a node shows that it can be asked
+ * @param detours clients try every node while their first choice fails, as those of all products do
+ * @param logsIn whether the transports can send {@link Transport.Call.Named#LOGIN}
  * @param checks takes the requests that clients send besides their load; called on the clients' thread
  */
 public record LoadSite(String cluster, List<ClientSite> clients, LongSupplier now, Supplier<String> trial,
         IntSupplier leader, Consumer<HistoryLine> history, OptionalLong stay, boolean patient,
-        boolean local, boolean leaderless, Consumer<Probe> checks) {
+        boolean local, boolean leaderless, boolean detours, boolean logsIn, Consumer<Probe> checks) {
     /** As {@link #stay()}: clients wait until their own timeout, and return to a node once its status is good. */
     public static final long WHILE_HEALTHY = Long.MAX_VALUE;
 
-    /** A site that does not record checks. */
+    /** A site whose clients take no detours, never log in, and record no checks. */
     public LoadSite(String cluster, List<ClientSite> clients, LongSupplier now, Supplier<String> trial,
             IntSupplier leader, Consumer<HistoryLine> history, OptionalLong stay, boolean patient, boolean local,
             boolean leaderless) {
-        this(cluster, clients, now, trial, leader, history, stay, patient, local, leaderless, check -> {});
+        this(cluster, clients, now, trial, leader, history, stay, patient, local, leaderless, false, false,
+                check -> {});
     }
 
     /** One whose clients ask the leader. */

@@ -1,6 +1,6 @@
 package dev.longhaul.chaos.client;
 
-import java.util.List;
+import java.util.function.Function;
 import java.util.function.IntPredicate;
 
 /** Which node a client asks, and how it finds another one. Lives on the client's thread. */
@@ -12,25 +12,41 @@ public interface NodeChooser {
      * @param avoid how long a leader that failed a request gets no other
      * @param full whether a status request to a node has to wait
      * @param interval between two of the client's own requests, which its checks of endpoints do not outnumber
+     * @param keyPrefix begins the keys of those checks
      */
-    record Search(long pause, long avoid, IntPredicate full, long interval) {}
+    record Search(long pause, long avoid, IntPredicate full, long interval, String keyPrefix) {}
 
-    /** Returns the chooser that the system's clients use. It runs {@code found} when there is another node to ask. */
-    static NodeChooser of(LoadSite site, int client, Transport transport, Search search,
+    /**
+     * Returns the chooser of a client. The workload, the probes and applications all get theirs here, so they have the
+     * same policy. The client must send its requests through {@link #route}.
+     *
+     * @param transports supplies a second transport for detours
+     * @param found runs when there is another node to ask
+     */
+    static NodeChooser of(LoadSite site, int client, Transport transport, Transport.Maker transports, Search search,
             Runnable found) {
         LoadSite.ClientSite mine = site.clients().get(client);
         if (mine.fixed()) {
-            return among(mine.nearest(), site, client, transport, search.interval());
+            return new EndpointAim(mine.nearest(), mine.balancer(), new RecordedTransport(transport, site, client),
+                    "endpoint-check-" + client, search.interval());
         }
-        return site.stay().isPresent()
-                ? new NearestAim(transport, mine, site.leaderless(), site.staysWhileHealthy(), found)
-                : new LeaderAim(transport, mine, search, found);
+        Function<Runnable, NodeChooser> usual = told -> site.stay().isPresent()
+                ? new NearestAim(transport, mine, site.leaderless(), site.staysWhileHealthy(), told)
+                : new LeaderAim(transport, mine, search, told);
+        if (!site.detours() || mine.nearest().size() < 2) {
+            return usual.apply(found);
+        }
+        return new DetourAim(usual, site, client, transport, transports.of(client, node -> {}), search, found);
     }
 
-    /** Returns a chooser that tries these nodes in turn. See {@link Search#interval}. */
-    static NodeChooser among(List<Integer> nodes, LoadSite site, int client, Transport transport, long interval) {
-        return new EndpointAim(nodes, site.clients().get(client).balancer(),
-                new RecordedTransport(transport, site, client), "endpoint-check-" + client, interval);
+    /** Returns the transport for the client's requests, given the one that this chooser was created with. */
+    default Transport route(Transport direct) {
+        return direct;
+    }
+
+    /** Returns the chooser for reads that verify writes. A follower's answer need not show whether one was lost. */
+    default NodeChooser withoutDetours() {
+        return this;
     }
 
     /** Begins to look for a node. */

@@ -33,11 +33,16 @@ final class OperationPlan {
     private final Locks locks;
     /** As long as a value is at least. */
     private final String padding;
+    private final boolean logsIn;
     private long written;
     private long issued;
 
-    /** @param author distinguishes this client and load from all others of the run; begins each value */
-    OperationPlan(Workload workload, String author, RandomGenerator random) {
+    /**
+     * @param author distinguishes this client and load from all others of the run; begins each value
+     * @param logsIn whether the system has a login
+     */
+    OperationPlan(Workload workload, String author, RandomGenerator random, boolean logsIn) {
+        this.logsIn = logsIn;
         this.workload = workload;
         this.author = author + ".";
         this.random = random;
@@ -85,6 +90,7 @@ final class OperationPlan {
             case APPEND -> new What(Type.APPEND, key, value() + END);
             case ADD -> new What(Type.ADD, key, Integer.toString(1 + random.nextInt(MOST_ADDED)));
             case DELETE -> new What(Type.DELETE, key, "");
+            case LOGIN -> logsIn ? new What(Type.LOGIN, "", "") : what(Share.PUT, key);
             case LOCK -> lock(key, sightings.of(key));
         };
     }

@@ -47,7 +47,7 @@ public interface Transport {
     default void closeIdle(int node) {
     }
 
-    /** From now on, omits what keeps a node from forwarding requests to the leader. */
+    /** From now on, this transport omits what keeps a node from forwarding requests to the leader. */
     default void allowForwarding() {
     }
 
@@ -96,6 +96,8 @@ public interface Transport {
 
             /** Separates the kept values in an answer. */
             public static final String SEPARATOR = "\0";
+            /** The application's {@code login}. No operation of a file can have this name. */
+            public static final Named LOGIN = new Named("Login", Map.of());
 
             @Override
             public String toString() {

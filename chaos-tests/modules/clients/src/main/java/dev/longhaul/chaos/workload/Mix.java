@@ -28,6 +28,8 @@ public record Mix(Map<Share, Double> shares) {
         DELETE("delete"),
         /** Acquires the key if the client saw it free, releases it if the client holds it, else reads it. */
         LOCK("lock"),
+        /** Logs in, and discards the token. A system without a login gets a write instead. Only a study has it. */
+        LOGIN("login"),
         /** Reads through the log. */
         GET("get"),
         /** Reads the state of the last believed leader without the log. */
@@ -44,14 +46,14 @@ public record Mix(Map<Share, Double> shares) {
             return text;
         }
 
-        /** Whether it would change its key. */
+        /** Whether it would change the store. */
         public boolean writes() {
             return this != GET && this != STALE_GET;
         }
 
-        /** The names of all. */
+        /** The names of those that a schedule can have. */
         public static List<String> names() {
-            return Stream.of(values()).map(Share::text).toList();
+            return Stream.of(values()).filter(share -> share != LOGIN).map(Share::text).toList();
         }
     }
 
@@ -96,6 +98,11 @@ public record Mix(Map<Share, Double> shares) {
     public double writeShare() {
         double writes = shares.keySet().stream().filter(Share::writes).mapToDouble(shares::get).sum();
         return writes / shares.values().stream().mapToDouble(Double::doubleValue).sum();
+    }
+
+    /** Returns the share of the operations that log in, from 0 to 1. They are part of the {@link #writeShare}. */
+    public double loginShare() {
+        return share(Share.LOGIN) / shares.values().stream().mapToDouble(Double::doubleValue).sum();
     }
 
     /** Whether anything in it would change a key. */

@@ -26,7 +26,7 @@ class WorkloadTest {
 
     @Test
     void noTwoWritesCarryTheSameValueAndAllHaveTheLengthAskedFor() {
-        OperationPlan plan = new OperationPlan(Workload.writes(20, "k"), "c1-l1.0", new SplittableRandom(1));
+        OperationPlan plan = new OperationPlan(Workload.writes(20, "k"), "c1-l1.0", new SplittableRandom(1), false);
         Set<String> values = new HashSet<>();
         for (int i = 0; i < 1000; i++) {
             ClientOperation op = plan.next(i, "t1", 0);
@@ -40,7 +40,7 @@ class WorkloadTest {
     @Test
     void theMixIsTheOneAskedFor() {
         OperationPlan plan = new OperationPlan(Workload.mixed(20, "k").withStaleReads(0.5), "a",
-                new SplittableRandom(1));
+                new SplittableRandom(1), false);
         int[] count = new int[ClientOperation.Type.values().length];
         for (int i = 0; i < 10_000; i++) {
             count[plan.next(i, "", 0).type.ordinal()]++;
@@ -78,7 +78,7 @@ class WorkloadTest {
     @Test
     void eachKindIssuesItsOwnOperationsInTheirShares() {
         for (Workload.Kind kind : Workload.Kind.values()) {
-            OperationPlan plan = new OperationPlan(Workload.of(kind, 20, "k"), "a", new SplittableRandom(1));
+            OperationPlan plan = new OperationPlan(Workload.of(kind, 20, "k"), "a", new SplittableRandom(1), false);
             int writes = 0;
             for (int i = 0; i < 10_000; i++) {
                 writes += plan.next(i, "", 0).writes() ? 1 : 0;
@@ -93,7 +93,7 @@ class WorkloadTest {
     @Test
     void appendedElementsAreUsedOnceAndEndSoThatAReadFallsIntoThem() {
         OperationPlan plan = new OperationPlan(Workload.of(Workload.Kind.APPEND, 20, "k"), "a",
-                new SplittableRandom(1));
+                new SplittableRandom(1), false);
         Set<String> elements = new HashSet<>();
         int appends = 0;
         for (int i = 0; i < 1000; i++) {

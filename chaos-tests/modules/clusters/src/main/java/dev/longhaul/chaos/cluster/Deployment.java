@@ -233,6 +233,11 @@ public interface Deployment {
         return false;
     }
 
+    /** Returns whether clients try every node while their first choice fails. */
+    default boolean takesDetours() {
+        return false;
+    }
+
     /** Whether clients can delete a key. */
     default boolean canDelete() {
         return false;
@@ -241,6 +246,19 @@ public interface Deployment {
     /** Returns how clients log in, if they do. The first call may send requests. */
     default Optional<Login> login() {
         return Optional.empty();
+    }
+
+    /**
+     * Sets the application's login up, if the system has one. Only the first call sends requests.
+     *
+     * @param required whether a failed setup is an error, instead of a warning
+     */
+    default void prepareLogin(boolean required) {
+    }
+
+    /** Returns whether {@link #prepareLogin} has succeeded, so that later {@link #clients} can log in. */
+    default boolean logsIn() {
+        return false;
     }
 
     /** Returns the keys that {@link #clients} use, if the system must know a key before its first value. */

@@ -7,7 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The requests per second that the user's applications send, from all sites together. */
-record StatedLoad(double reads, double writes, Fields file, String key) {
+record StatedLoad(double reads, double writes, double logins, Fields file, String key) {
     private static final Pattern RATE = Pattern.compile("(\\d+(?:\\.\\d{1,2})?) ?/ ?(s|min|h)");
     private static final Map<String, Integer> SECONDS = Map.of("s", 1, "min", 60, "h", 3600);
     /** Trials wait for each site's writes, so fewer than this many a second would only prolong them. */
@@ -15,11 +15,11 @@ record StatedLoad(double reads, double writes, Fields file, String key) {
 
     static StatedLoad read(Fields file, String key) {
         Fields load = fields(file, key);
-        return new StatedLoad(rate(load, "reads"), rate(load, "writes"), file, key);
+        return new StatedLoad(rate(load, "reads"), rate(load, "writes"), rate(load, "logins"), file, key);
     }
 
     static Fields fields(Fields file, String key) {
-        return file.fields(key, "reads", "writes", "burst");
+        return file.fields(key, "reads", "writes", "logins", "burst");
     }
 
     private static double rate(Fields load, String key) {
@@ -36,7 +36,7 @@ record StatedLoad(double reads, double writes, Fields file, String key) {
 
     /** Returns the requests per second of each site, when that many share the load. */
     double rate(int sites) {
-        double rate = reads / sites + writesOfEach(sites);
+        double rate = (reads + logins) / sites + writesOfEach(sites);
         if (rate > ClientChoices.MAX_RATE) {
             throw file.error(key, "each site would send over " + (int) ClientChoices.MAX_RATE + " requests a second."
                     + " Lower the load, and measure the peak with -Dsuites=Throughput.");
@@ -46,11 +46,14 @@ record StatedLoad(double reads, double writes, Fields file, String key) {
 
     /** Returns the load objective that follows from it. */
     long objective() {
-        return Math.min((long) Math.ceil(reads + writes), ObjectiveSettings.MAX_OBJECTIVE);
+        return Math.min((long) Math.ceil(reads + writes + logins), ObjectiveSettings.MAX_OBJECTIVE);
     }
 
     Mix mix(int sites) {
-        return Mix.ofPuts(writesOfEach(sites) / rate(sites), 0);
+        double writeShare = writesOfEach(sites) / rate(sites);
+        double loginShare = logins / sites / rate(sites);
+        return new Mix(Map.of(Mix.Share.PUT, writeShare, Mix.Share.LOGIN, loginShare, Mix.Share.GET,
+                reads / sites / rate(sites)));
     }
 
     private double writesOfEach(int sites) {

@@ -282,7 +282,7 @@ public record SystemChoice(Optional<DescribedSystem> described, List<Timeouts> t
 
     private static boolean has(DescribedSystem system, Share share) {
         return system.descriptor().operations().containsKey(switch (share) {
-            case PUT -> Kind.PUT;
+            case PUT, LOGIN -> Kind.PUT;
             case CAS, LOCK -> Kind.PUT_IF;
             case APPEND -> Kind.APPEND;
             case ADD -> Kind.ADD;

@@ -6,6 +6,8 @@ import dev.longhaul.chaos.input.Settings;
 import dev.longhaul.chaos.input.Traits;
 import dev.longhaul.chaos.plan.Plan;
 import dev.longhaul.chaos.plan.Retest;
+import dev.longhaul.chaos.product.cluster.DescribedSystem;
+import dev.longhaul.chaos.product.descriptor.SystemDescriptor;
 import dev.longhaul.chaos.runner.console.Progress;
 import dev.longhaul.chaos.runner.console.TrialWords;
 import dev.longhaul.chaos.runner.host.HostMonitor;
@@ -15,6 +17,7 @@ import dev.longhaul.chaos.scheduler.Configuration;
 import dev.longhaul.chaos.scheduler.Estimate;
 import dev.longhaul.chaos.scheduler.Race;
 import dev.longhaul.chaos.trial.TrialType.Stage;
+import dev.longhaul.chaos.workload.Mix;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.figure.statistics.Numbers;
 import dev.longhaul.results.page.document.Words;
@@ -26,6 +29,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Describes the plan of a run without opening a backend. */
@@ -43,12 +47,31 @@ public record PlanText(RunConfig config) {
                 config.find(Settings.ADD).map(EarlierTrials::read), List.of());
         List<String> lines = new ArrayList<>();
         start.scheduler().race().configurations().forEach(one -> lines.addAll(lines(one, start)));
+        load(plan).ifPresent(lines::add);
         config.settings().entrySet().stream().filter(setting -> setting.getKey().startsWith(Settings.OBJECTIVE_PREFIX))
                 .map(setting -> setting.getKey().substring(Settings.OBJECTIVE_PREFIX.length()) + " "
                         + setting.getValue())
                 .reduce((first, next) -> first + ", " + next).ifPresent(text -> lines.add("Objectives: " + text));
         lines.addAll(summary(start, simulated ? ", in simulated time" : "", " on an idle host"));
         return String.join(System.lineSeparator(), lines);
+    }
+
+    /** Names the load if it has logins, because the objective gives only its sum. */
+    private Optional<String> load(Plan plan) {
+        Mix mix = config.workload().mix();
+        if (mix.loginShare() == 0) {
+            return Optional.empty();
+        }
+        double total = config.workload().rate() * config.worlds().getFirst().clients().size();
+        String text = "Load: " + Numbers.rough(total * (1 - mix.writeShare())) + " reads, "
+                + Numbers.rough(total * (mix.writeShare() - mix.loginShare())) + " writes and "
+                + Numbers.rough(total * mix.loginShare()) + " logins a second";
+        List<String> without = plan.cells().stream().flatMap(cell -> cell.system().running().stream())
+                .map(DescribedSystem::descriptor).filter(system -> system.login().isEmpty())
+                .map(SystemDescriptor::title).distinct().toList();
+        return Optional.of(without.isEmpty()
+                ? text
+                : text + ". Without a login in its file, a write replaces each: " + Words.list(without));
     }
 
     private List<String> lines(Configuration configuration, StartingPoint start) {

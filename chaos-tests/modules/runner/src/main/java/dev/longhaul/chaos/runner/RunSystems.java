@@ -64,6 +64,7 @@ public final class RunSystems {
     private final Protections chosenProtections;
     private final boolean setsSysctls;
     private final boolean shortLog;
+    private final double loginShare;
     private final List<Image> used = new ArrayList<>();
     private final Map<String, FillRecord> fills = new HashMap<>();
     private final Map<String, DescribedSystem> others = new HashMap<>();
@@ -83,6 +84,7 @@ public final class RunSystems {
         this.backend = backend;
         this.earlier = earlier;
         tuning = config.tuning();
+        loginShare = config.workload().mix().loginShare();
         shortLog = config.suites().contains(Suite.DATA_SIZE);
         chosenProtections = config.get(Settings.PROTECTION);
         setsSysctls = config.others().stream().anyMatch(system -> !system.descriptor().sysctls().isEmpty());
@@ -195,14 +197,14 @@ public final class RunSystems {
                 .orElse(Reason.own("needs packet links, and this run has none. Use -Dlinks=packets"));
     }
 
-    private static SystemRecord record(DescribedSystem system, String links, List<Timeouts> chosen) {
+    private SystemRecord record(DescribedSystem system, String links, List<Timeouts> chosen) {
         SystemDescriptor of = system.descriptor();
         Map<String, String> settings = new TreeMap<>();
         chosen.forEach(timeouts -> settings.put(timeouts.label(), of.timing().orElseThrow().words(timeouts)));
         settings.values().removeIf(String::isEmpty);
         return new SystemRecord(of.name(), of.title(), of.version(), of.licence(), "", links,
                 of.timing().orElseThrow().shipped(), of.roles().alone(), of.timing().orElseThrow().timer(), settings,
-                of.roles().leaderless()).withCategory(of.category()).withRouting(of.routing());
+                of.roles().leaderless()).withCategory(of.category()).withRouting(of.routing(), of.clients(loginShare));
     }
 
     /** Whatever image it may have is not known. */

@@ -4,18 +4,19 @@ import dev.longhaul.chaos.client.CpuTicks;
 import dev.longhaul.chaos.client.Load;
 import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.workload.LoadReport.ClientReport;
+import dev.longhaul.chaos.workload.Mix;
 import dev.longhaul.chaos.workload.Workload;
 import dev.longhaul.results.record.Measurement.LoadStep;
 import dev.longhaul.results.record.Measurement.SustainedLoad.Attempt;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
-/** Sends writes and reads at a fixed rate for some seconds, and measures whether a cluster keeps up. */
+/** Sends writes, reads and logins at a fixed rate for some seconds, and measures whether a cluster keeps up. */
 final class LoadAttempt {
     /** Like those of the probes, the writes rarely meet on one key. */
     private static final int KEYS = 1000;
@@ -25,6 +26,8 @@ final class LoadAttempt {
     private static final int SLICES_PER_THIRD = 4;
     /** Waits are level if they grow by less than this share of the attempt. That shows an overload of 1.5%. */
     private static final double LEVEL = 0.01;
+    /** The place of the logins among a region's tallies, after its writes and reads. */
+    private static final int LOGINS = 2;
 
     private final Cluster cluster;
     private final Trials trials;
@@ -32,7 +35,7 @@ final class LoadAttempt {
     private int started;
 
     /** The requests per second of each region. */
-    record Rates(double writes, double reads) {}
+    record Rates(double writes, double reads, double logins) {}
 
     /** An attempt, and the busy share of the host's CPUs during it. */
     record Result(Attempt attempt, double hostLoad) {}
@@ -63,6 +66,10 @@ final class LoadAttempt {
         return new Workload(rate, writes ? 1 : 0, 0, keys, 0, trials.workload().opTimeout(), prefix);
     }
 
+    private Workload logins(double rate, String prefix) {
+        return requests(rate, true, KEYS, prefix).withMix(new Mix(Map.of(Mix.Share.LOGIN, 1.0)));
+    }
+
     /**
      * After the warm-up, a system that keeps up answers as many requests as arrive, however long each takes.
      *
@@ -70,8 +77,11 @@ final class LoadAttempt {
      * @param strict whether nearly all requests must be served, and with level waits
      */
     Result run(double total, Rates rates, long window, boolean strict) {
-        try (Load writes = cluster.start(requests(rates.writes, true, KEYS, "load" + started++ + "-"));
+        String prefix = "load" + started++ + "-";
+        try (Load logins = rates.logins > 0 ? cluster.start(logins(rates.logins, prefix + "login-")) : null;
+                Load writes = cluster.start(requests(rates.writes, true, KEYS, prefix));
                 Load reads = cluster.start(requests(rates.reads, false, 1, READ_PREFIX))) {
+            List<Load> loads = logins == null ? List.of(writes, reads) : List.of(writes, reads, logins);
             cluster.await(cluster.now() + window, _ -> writes.everyClientAcknowledgedSince(0));
             cluster.advanceTo(cluster.now() + warmUp(window, strict));
             long begun = cluster.now();
@@ -79,7 +89,7 @@ final class LoadAttempt {
             List<List<ClientReport>> reports = new ArrayList<>();
             for (int slice = 0; slice <= 3 * SLICES_PER_THIRD; slice++) {
                 cluster.advanceTo(Math.max(cluster.now(), begun + window * slice / (3 * SLICES_PER_THIRD)));
-                reports.add(Stream.of(writes, reads).flatMap(load -> load.report().clients().stream()).toList());
+                reports.add(loads.stream().flatMap(load -> load.report().clients().stream()).toList());
             }
             CpuTicks spent = cpu.get().since(ticks);
             // Without /proc, there are no ticks.
@@ -101,7 +111,9 @@ final class LoadAttempt {
             long growth = own.stream().mapToLong(Tally::growth).max().orElseThrow();
             boolean grows = strict && growth > LEVEL * window;
             boolean servesEnough = strict ? Attempt.servesNearlyAll(sent, served) : Attempt.keepsUp(sent, served);
-            if (grows || !servesEnough) {
+            // Logins can be too few to show in the region's total.
+            boolean failsLogins = strict && own.size() > LOGINS && own.get(LOGINS).mostlyFailed();
+            if (grows || !servesEnough || failsLogins) {
                 lagging.add(region);
             }
             if (grows) {
@@ -117,7 +129,7 @@ final class LoadAttempt {
         return tallies.stream().mapToLong(tally -> tally.between(0, 3 * SLICES_PER_THIRD, count)).sum();
     }
 
-    /** The counters of one region's writes or reads, at the start of an attempt and after each slice. */
+    /** The counters of one region's writes, reads or logins, at the start of an attempt and after each slice. */
     private record Tally(List<ClientReport> reports) {
         String region() {
             return reports.getFirst().region();
@@ -125,6 +137,12 @@ final class LoadAttempt {
 
         long between(int from, int to, ToLongFunction<ClientReport> count) {
             return count.applyAsLong(reports.get(to)) - count.applyAsLong(reports.get(from));
+        }
+
+        boolean mostlyFailed() {
+            int last = reports.size() - 1;
+            long failed = between(0, last, report -> report.refused() + report.unknown());
+            return failed > 1 && failed > between(0, last, ClientReport::acknowledged);
         }
 
         /** An overloaded product also uses up the connections, but only after its waits have grown. */

@@ -41,7 +41,7 @@ public record LoadLevel(double probeRate, double clientRate, boolean probesStand
     static LoadLevel standingIn(Trials planned) {
         Workload workload = planned.workload();
         double writeShare = workload.mix().writeShare();
-        double ofRarerKind = workload.rate() * Math.min(writeShare, 1 - writeShare);
+        double ofRarerKind = workload.rate() * Math.min(writeShare - workload.mix().loginShare(), 1 - writeShare);
         double few = Math.min(planned.probeRate(), ofRarerKind >= 1 ? 1 : 0.5);
         return new LoadLevel(planned.settings().has(Settings.PROBE_RATE) ? planned.probeRate() : few, workload.rate(),
                 !planned.settings().has(Settings.CLIENT_RATE));
@@ -124,7 +124,11 @@ public record LoadLevel(double probeRate, double clientRate, boolean probesStand
         double writeShare = whole.mix().writeShare();
         Map<Mix.Share, Double> rates = new EnumMap<>(Mix.Share.class);
         shares.forEach((share, part) -> {
-            double ofKind = clientRate * (share.writes() ? writeShare : 1 - writeShare);
+            if (share == Mix.Share.LOGIN) {
+                rates.put(share, clientRate * part / sum);
+                return;
+            }
+            double ofKind = clientRate * (share.writes() ? writeShare - whole.mix().loginShare() : 1 - writeShare);
             double kept = Math.min(ofKind, Math.max(MIN_KEPT, ofKind - probeRate));
             rates.put(share, clientRate * part / sum * kept / ofKind);
         });

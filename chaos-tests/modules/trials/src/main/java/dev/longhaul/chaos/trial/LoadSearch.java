@@ -241,8 +241,9 @@ public final class LoadSearch {
     /** Sends the workload's mix from each region, and a write and a read for each probe. */
     private Attempt attemptMix(double clientRate, double probeRate, long window, boolean strict) {
         double writes = clientRate * trials.workload().mix().writeShare();
-        Rates rates = new Rates(Math.max(DRAIN_RATE, writes + probeRate),
-                Math.max(DRAIN_RATE, clientRate - writes + probeRate));
+        double logins = clientRate * trials.workload().mix().loginShare();
+        Rates rates = new Rates(Math.max(DRAIN_RATE, writes - logins + probeRate),
+                Math.max(DRAIN_RATE, clientRate - writes + probeRate), logins);
         return attempt((clientRate + 2 * probeRate) * cluster.world().clients().size(), rates, window, strict);
     }
 
@@ -267,8 +268,9 @@ public final class LoadSearch {
     }
 
     private boolean sustains(LoadLevel level, long window) {
-        double rate = HEADROOM * level.requestRate() / 2;
-        attempts.add(attempt(total(level), new Rates(rate, rate), window, false));
+        double logins = HEADROOM * level.clientRate() * trials.workload().mix().loginShare();
+        double rate = (HEADROOM * level.requestRate() - logins) / 2;
+        attempts.add(attempt(total(level), new Rates(rate, rate, logins), window, false));
         return attempts.get(attempts.size() - 1).sustained();
     }
 

@@ -1,6 +1,5 @@
 package dev.longhaul.chaos.trial;
 
-import dev.longhaul.chaos.client.probe.Probes;
 import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.cluster.ClusterView;
 import dev.longhaul.chaos.fault.Fault;
@@ -107,9 +106,6 @@ public record ServiceFaultTrial(TrialKind kind, Function<Target, Fault> fault, T
             if (steps.warmForFaults(trials.workload().withKeyPrefix(name + "-"))) {
                 Target target = new FaultPlan(trials).resolve(kind, index, cluster);
                 boolean cutsLink = target instanceof Target.Between;
-                if (cutsLink) {
-                    cluster.runningProbes().ifPresent(Probes::tryEveryNode);
-                }
                 Optional<ActiveFault> active = steps.inject(fault.apply(target));
                 // No operator would fail over while the leader serves.
                 boolean attended = active.isEmpty() || !cutsLink && attend(cluster, steps, active.get());

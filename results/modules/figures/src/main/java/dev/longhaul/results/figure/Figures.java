@@ -175,6 +175,9 @@ public final class Figures {
     public static final Figure READ_LATENCY = detail(new Figure("read-latency", "Read latency",
             "median time that a read takes without a fault, for the slowest measured pair of client and leader region",
             Statistic.MEDIAN, Sensor.REQUESTS, Scope.of("slowest region"), ReadLatency::of));
+    public static final Figure LOGIN_LATENCY = detail(new Figure("login-latency", "Login latency",
+            "median time that a login takes without a fault, for the slowest measured pair of client and leader region",
+            Statistic.MEDIAN, Sensor.PROBES, Scope.of("slowest region"), ReadLatency::ofLogins));
 
     private Figures() {
     }

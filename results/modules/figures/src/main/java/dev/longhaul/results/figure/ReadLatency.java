@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/** The read latency without a fault. Trials of write latency send no reads, so it comes from the other trials. */
+/** The latency of reads and logins without a fault. Trials of write latency send neither, so the others give it. */
 final class ReadLatency {
     /** The median of fewer reads would make a route the slowest by chance. */
     private static final int FEWEST_READS = 3;
@@ -30,9 +30,23 @@ final class ReadLatency {
 
     /** Returns the successful reads of the route with the highest median. */
     static FigureValue of(FigureSet figures) {
-        return routes(figures).values().stream()
-                .max(Comparator.comparingLong(times -> times.median().orElseThrow().value())).map(FigureValue::of)
-                .orElse(FigureValue.NONE);
+        return slowest(routes(figures));
+    }
+
+    /** Returns the successful logins of the slowest route. Those of a setup step bypass the links. */
+    static FigureValue ofLogins(FigureSet figures) {
+        if (figures.analysis().isEmpty()) {
+            return FigureValue.NONE;
+        }
+        Stream<Operation> logins = figures.analysis().get().run().probes().stream()
+                .filter(probe -> probe.kind() == Probe.Kind.LOGIN || probe.kind() == Probe.Kind.LOAD_LOGIN)
+                .filter(probe -> probe.result() == Probe.Result.OK && probe.node() >= 0).map(Probe::request);
+        return slowest(routes(figures, logins));
+    }
+
+    private static FigureValue slowest(Map<Route, Sample> routes) {
+        return routes.values().stream().max(Comparator.comparingLong(times -> times.median().orElseThrow().value()))
+                .map(FigureValue::of).orElse(FigureValue.NONE);
     }
 
     /** Returns the sites of the leaders under which enough reads were measured. */
@@ -46,18 +60,23 @@ final class ReadLatency {
             return Map.of();
         }
         Run run = figures.analysis().get().run();
-        Map<String, TrialResult> trials = figures.trials().filter(trial -> faultFree(trial).isPresent())
-                .collect(Collectors.toMap(trial -> trial.trial().trial(), trial -> trial, (first, _) -> first));
         Stream<Operation> probes = run.probes().stream()
                 .filter(probe -> probe.kind() == Probe.Kind.READ && probe.result() == Probe.Result.OK)
-                .filter(probe -> trials.containsKey(probe.trial())).map(Probe::request);
-        Stream<Operation> workload = run.operations().stream().filter(request -> trials.containsKey(request.trial()))
+                .map(Probe::request);
+        Stream<Operation> workload = run.operations().stream()
                 .filter(request -> !request.writes() && !request.failed());
+        return routes(figures, Stream.concat(probes, workload));
+    }
+
+    private static Map<Route, Sample> routes(FigureSet figures, Stream<Operation> served) {
+        Run run = figures.analysis().orElseThrow().run();
+        Map<String, TrialResult> trials = figures.trials().filter(trial -> faultFree(trial).isPresent())
+                .collect(Collectors.toMap(trial -> trial.trial().trial(), trial -> trial, (first, _) -> first));
 
         // The clients of an existing cluster all run on one host, so they share a route.
         boolean oneHost = run.header().existingCluster(figures.result().cell());
         Map<Route, LongStream.Builder> routes = new LinkedHashMap<>();
-        for (Operation read : Stream.concat(probes, workload).toList()) {
+        for (Operation read : served.filter(request -> trials.containsKey(request.trial())).toList()) {
             TrialResult trial = trials.get(read.trial());
             if (faultFree(trial).orElseThrow().contains(read.t())) {
                 Route route = new Route(oneHost ? "" : read.client(), trial.trial().leader());

@@ -284,6 +284,7 @@ public final class OlderLines {
             older.putIfAbsent("disabled", older.arrayNode());
             older.putIfAbsent("fill", older.nullNode());
             older.putIfAbsent("routing", older.nullNode());
+            older.putIfAbsent("clients", older.nullNode());
             older.putIfAbsent("category", older.textNode(OlderSystems.category(older.path("name").asText())));
             older.putIfAbsent("images",
                     RunFormat.MAPPER.valueToTree(OlderSystems.images(older.path("image").asText())));

@@ -43,6 +43,8 @@ public record Probe(long t, String cluster, String trial, String client, Kind ki
         UPDATE,
         /** Logs in, and discards the token. */
         LOGIN,
+        /** A login of the workload. It has a latency, but is part of no outage. */
+        LOAD_LOGIN,
         /** Logs in because the system has rejected the clients' token. The reason is the status of that rejection. */
         SESSION,
         /** Checks an endpoint or a recovery, or prepares a delete. It is part of no figure. */

@@ -29,11 +29,19 @@ public enum Routing {
     }
 
     /**
-     * Returns the routing of one record of a system, if that differs from the other's. Before runs recorded it,
+     * Names the routing of one record of a system, if that differs from the other's. Before runs recorded it,
      * {@link #NEAREST} did not exist, and the systems that have it now used the leader.
      */
-    public static Optional<Routing> differing(SystemRecord one, SystemRecord other) {
-        return assumed(one, other).filter(own -> assumed(other, one).orElse(own) != own);
+    public static Optional<String> differing(SystemRecord one, SystemRecord other) {
+        Optional<Routing> own = assumed(one, other);
+        Optional<Routing> others = assumed(other, one);
+        if (own.isPresent() && others.isPresent() && own.get() != others.get()) {
+            return own.map(Routing::word);
+        }
+        if (one.takesDetours() == other.takesDetours()) {
+            return Optional.empty();
+        }
+        return Optional.of(one.takesDetours() ? "detours" : "no-detours");
     }
 
     private static Optional<Routing> assumed(SystemRecord one, SystemRecord other) {
@@ -45,7 +53,7 @@ public enum Routing {
         return first.systems().stream()
                 .flatMap(one -> second.systems().stream().filter(other -> other.name().equals(one.name()))
                         .flatMap(other -> differing(one, other).stream().map(own -> "the client routing of "
-                                + one.name() + " (" + own.word() + " and " + assumed(other, one).orElseThrow().word()
+                                + one.name() + " (" + own + " and " + differing(other, one).orElseThrow()
                                 + ")")))
                 .findFirst();
     }

@@ -130,6 +130,8 @@ public final class RunFormat {
         Optional<FillRecord> fill;
         @JsonInclude(JsonInclude.Include.NON_EMPTY)
         Optional<Routing> routing;
+        @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        Optional<SystemRecord.Clients> clients;
     }
 
     /** Masks every text, so that a new field cannot leak. Masked keys could coincide, and fail a safety check. */

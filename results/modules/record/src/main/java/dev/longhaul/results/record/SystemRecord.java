@@ -32,6 +32,7 @@ import java.util.stream.Collectors;
  * @param category the job that the system does, such as "secrets manager"; empty if unknown
  * @param trialSettings the properties that all of its trials share, such as the client rate; only in merged runs
  * @param routing how its clients chose a node; empty for the built-in Raft node, and in older runs
+ * @param clients the further terms of those clients; empty where {@code routing} is, and in older runs
  * @param companions the processes beside its nodes, in each topology; empty in older runs
  * @param roles what its faults had to hit; empty for built-in nodes and existing clusters, and in older runs
  * @param linkFaults whether its required faults include cuts of links; false in older runs
@@ -48,7 +49,8 @@ public record SystemRecord(String name, String title, String version, String lic
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> kernel,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> services, Optional<FillRecord> fill,
         String category, @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> trialSettings,
-        Optional<Routing> routing, @JsonInclude(JsonInclude.Include.NON_EMPTY) List<CompanionRecord> companions,
+        Optional<Routing> routing, Optional<Clients> clients,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<CompanionRecord> companions,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<RoleRecord> roles,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean linkFaults,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean followerLinks,
@@ -57,6 +59,15 @@ public record SystemRecord(String name, String title, String version, String lic
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Optional<CureRecord> cures) {
     /** The category of the built-in Raft and Paxos nodes. */
     public static final String BUILT_IN_CATEGORY = "key-value store";
+
+    /**
+     * The terms of the workload, the probes and applications, in every trial.
+     *
+     * @param detours whether clients try every node, and allow forwarding, while their first choice fails
+     * @param logsIn whether the system's file has a login for the workload. Otherwise, a write replaces each.
+     * @param loginShare the share of logins among the workload's requests
+     */
+    public record Clients(boolean detours, boolean logsIn, double loginShare) {}
 
     /** What production clusters usually have, and a test may lack. */
     public enum Feature {
@@ -117,7 +128,8 @@ public record SystemRecord(String name, String title, String version, String lic
     public SystemRecord(String name, String title, String version, String licence, String image, String links,
             Timeouts shipped, boolean alone, FollowerTimer timer, Map<String, String> settings, boolean leaderless) {
         this(name, title, version, licence, image, links, shipped, alone, timer, settings, leaderless, "", Map.of(),
-                Map.of(), List.of(), Optional.empty(), "", Map.of(), Optional.empty(), List.of(), List.of(), false,
+                Map.of(), List.of(), Optional.empty(), "", Map.of(), Optional.empty(), Optional.empty(), List.of(),
+                List.of(), false,
                 false, List.of(), OlderSystems.images(image), Map.of(), Optional.empty());
     }
 
@@ -127,32 +139,41 @@ public record SystemRecord(String name, String title, String version, String lic
         this(name, title, version, licence, image, links, shipped, alone, timer, Map.of(), false);
     }
 
+    /** Returns whether all of its clients took detours, and not only the probes of a cut link. */
+    public boolean takesDetours() {
+        return clients.isPresent() && clients.get().detours();
+    }
+
     /** Returns this record with the images of its containers. */
     public SystemRecord withImages(List<ImageRecord> used) {
         String text = used.stream().map(ImageRecord::text).collect(Collectors.joining(", "));
         return new SystemRecord(name, title, version, licence, text, links, shipped, alone, timer, settings, leaderless,
-                descriptor, sysctls, kernel, services, fill, category, trialSettings, routing, companions, roles,
+                descriptor, sysctls, kernel, services, fill, category, trialSettings, routing, clients, companions,
+                roles,
                 linkFaults, followerLinks, disabled, used, productSettings, cures);
     }
 
     /** Returns this record with the given descriptor file and sysctls. */
     public SystemRecord withSysctls(String file, Map<String, String> chosen) {
         return new SystemRecord(name, title, version, licence, image, links, shipped, alone, timer, settings,
-                leaderless, file, chosen, kernel, services, fill, category, trialSettings, routing, companions, roles,
+                leaderless, file, chosen, kernel, services, fill, category, trialSettings, routing, clients, companions,
+                roles,
                 linkFaults, followerLinks, disabled, images, productSettings, cures);
     }
 
     /** Returns this record with the values that were read from the kernel. */
     public SystemRecord withKernel(Map<String, String> read) {
         return new SystemRecord(name, title, version, licence, image, links, shipped, alone, timer, settings,
-                leaderless, descriptor, sysctls, read, services, fill, category, trialSettings, routing, companions,
+                leaderless, descriptor, sysctls, read, services, fill, category, trialSettings, routing, clients,
+                companions,
                 roles, linkFaults, followerLinks, disabled, images, productSettings, cures);
     }
 
     /** Returns this record as that of a Compose project whose node {@code i} is the service {@code names.get(i)}. */
     public SystemRecord withServices(List<String> names) {
         return new SystemRecord(name, title, version, licence, image, links, shipped, alone, timer, settings,
-                leaderless, descriptor, sysctls, kernel, names, fill, category, trialSettings, routing, companions,
+                leaderless, descriptor, sysctls, kernel, names, fill, category, trialSettings, routing, clients,
+                companions,
                 roles, linkFaults, followerLinks, disabled, images, productSettings, cures);
     }
 
@@ -160,70 +181,80 @@ public record SystemRecord(String name, String title, String version, String lic
     public SystemRecord withFill(FillRecord data) {
         return new SystemRecord(data.variant(), title + ", filled with " + data.label(), version, licence, image, links,
                 shipped, alone, timer, settings, leaderless, descriptor, sysctls, kernel, services, Optional.of(data),
-                category, trialSettings, routing, companions, roles, linkFaults, followerLinks, disabled, images,
+                category, trialSettings, routing, clients, companions, roles, linkFaults, followerLinks, disabled,
+                images,
                 productSettings, cures);
     }
 
     /** Returns this record with the given category. */
     public SystemRecord withCategory(String job) {
         return new SystemRecord(name, title, version, licence, image, links, shipped, alone, timer, settings,
-                leaderless, descriptor, sysctls, kernel, services, fill, job, trialSettings, routing, companions, roles,
+                leaderless, descriptor, sysctls, kernel, services, fill, job, trialSettings, routing, clients,
+                companions, roles,
                 linkFaults, followerLinks, disabled, images, productSettings, cures);
     }
 
     /** Returns this record as a merged run has it: with the settings of its trials, and the name that they give it. */
     public SystemRecord withTrialSettings(String variant, Map<String, String> shared) {
         return new SystemRecord(variant, title, version, licence, image, links, shipped, alone, timer, settings,
-                leaderless, descriptor, sysctls, kernel, services, fill, category, shared, routing, companions, roles,
+                leaderless, descriptor, sysctls, kernel, services, fill, category, shared, routing, clients, companions,
+                roles,
                 linkFaults, followerLinks, disabled, images, productSettings, cures);
     }
 
-    /** Returns this record with the routing of its clients. */
-    public SystemRecord withRouting(Routing used) {
+    /** Returns this record with the routing and the terms of its clients. */
+    public SystemRecord withRouting(Routing used, Clients terms) {
         return new SystemRecord(name, title, version, licence, image, links, shipped, alone, timer, settings,
                 leaderless, descriptor, sysctls, kernel, services, fill, category, trialSettings, Optional.of(used),
+                Optional.of(terms),
                 companions, roles, linkFaults, followerLinks, disabled, images, productSettings, cures);
     }
 
     /** Returns this record with the roles of its processes. */
     public SystemRecord withRoles(List<RoleRecord> found) {
         return new SystemRecord(name, title, version, licence, image, links, shipped, alone, timer, settings,
-                leaderless, descriptor, sysctls, kernel, services, fill, category, trialSettings, routing, companions,
+                leaderless, descriptor, sysctls, kernel, services, fill, category, trialSettings, routing, clients,
+                companions,
                 found, linkFaults, followerLinks, disabled, images, productSettings, cures);
     }
 
     /** Returns this record with the processes beside its nodes. */
     public SystemRecord withCompanions(List<CompanionRecord> placed) {
         return new SystemRecord(name, title, version, licence, image, links, shipped, alone, timer, settings,
-                leaderless, descriptor, sysctls, kernel, services, fill, category, trialSettings, routing, placed,
+                leaderless, descriptor, sysctls, kernel, services, fill, category, trialSettings, routing, clients,
+                placed,
                 roles, linkFaults, followerLinks, disabled, images, productSettings, cures);
     }
 
     /** Returns this record as that of a system whose required faults include cuts of links. */
     public SystemRecord withLinkFaults() {
         return new SystemRecord(name, title, version, licence, image, links, shipped, alone, timer, settings,
-                leaderless, descriptor, sysctls, kernel, services, fill, category, trialSettings, routing, companions,
+                leaderless, descriptor, sysctls, kernel, services, fill, category, trialSettings, routing, clients,
+                companions,
                 roles, true, true, disabled, images, productSettings, cures);
     }
 
     /** Returns this record with the features that were off. */
     public SystemRecord withDisabled(List<Feature> off) {
         return new SystemRecord(name, title, version, licence, image, links, shipped, alone, timer, settings,
-                leaderless, descriptor, sysctls, kernel, services, fill, category, trialSettings, routing, companions,
+                leaderless, descriptor, sysctls, kernel, services, fill, category, trialSettings, routing, clients,
+                companions,
                 roles, linkFaults, followerLinks, off, images, productSettings, cures);
     }
 
     /** Returns this record with the settings of its configurations. */
     public SystemRecord withProductSettings(Map<String, List<Setting>> byTimeouts) {
         return new SystemRecord(name, title, version, licence, image, links, shipped, alone, timer, settings,
-                leaderless, descriptor, sysctls, kernel, services, fill, category, trialSettings, routing, companions,
+                leaderless, descriptor, sysctls, kernel, services, fill, category, trialSettings, routing, clients,
+                companions,
                 roles, linkFaults, followerLinks, disabled, images, byTimeouts, cures);
     }
 
     /** Returns this record with its cures. */
     public SystemRecord withCures(CureRecord known) {
         return new SystemRecord(name, title, version, licence, image, links, shipped, alone, timer, settings,
-                leaderless, descriptor, sysctls, kernel, services, fill, category, trialSettings, routing, companions,
+                leaderless, descriptor, sysctls, kernel, services, fill, category, trialSettings, routing, clients,
+                companions,
                 roles, linkFaults, followerLinks, disabled, images, productSettings, Optional.of(known));
     }
 }

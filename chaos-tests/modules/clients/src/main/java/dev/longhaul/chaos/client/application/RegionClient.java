@@ -66,11 +66,12 @@ final class RegionClient {
         lastServed = new long[site.distances().size()];
         random = new SplittableRandom(number);
         history = new AttemptHistory(host.site(), number);
-        transport = host.transports().of(number, any -> {});
-        transport.prepareForLoad(application.policy().lifetime());
-        chooser = NodeChooser.of(host.site(), number, transport,
-                new NodeChooser.Search(CHECK_INTERVAL, CHECK_INTERVAL, any -> false, CHECK_INTERVAL),
+        Transport direct = host.transports().of(number, any -> {});
+        chooser = NodeChooser.of(host.site(), number, direct, host.transports(),
+                new NodeChooser.Search(CHECK_INTERVAL, CHECK_INTERVAL, any -> false, CHECK_INTERVAL, host.keyPrefix()),
                 () -> nodelessSince = Long.MAX_VALUE);
+        transport = chooser.route(direct);
+        transport.prepareForLoad(application.policy().lifetime());
     }
 
     void start() {

@@ -15,6 +15,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -32,11 +33,14 @@ final class OccasionalProbes {
     private static final int DELETABLE_KEYS = 2;
     /** A login can be costly, so all regions together send one in this time at most. */
     private static final long LOGIN_PAUSE = 1_000_000_000;
+    /** The statuses with which a system denies that it knows a credential. */
+    private static final Set<Integer> REFUSALS = Set.of(400, 401, 403);
 
     private final ProbeClient client;
     private final LoadSite site;
     private final Probes.Plan plan;
     private final ProbeKeys keys;
+    /** The login among the setup steps. It has the user's own credential, so it goes before the application's. */
     private final Optional<Login> login;
     private final Consumer<Probe> sink;
     private final Map<Kind, RecentProbes> recent = new EnumMap<>(Kind.class);
@@ -57,7 +61,9 @@ final class OccasionalProbes {
         this.keys = keys;
         this.sink = sink;
         login = requests.login().filter(one -> plan.application());
-        login.ifPresent(one -> recent.put(Kind.LOGIN, new RecentProbes()));
+        if (plan.application() && (login.isPresent() || site.logsIn())) {
+            recent.put(Kind.LOGIN, new RecentProbes());
+        }
         if (plan.application()) {
             recent.put(Kind.UPDATE, new RecentProbes());
         }
@@ -90,10 +96,15 @@ final class OccasionalProbes {
 
     /** Returns whether each kind has succeeded, or has failed twice. Any thread may call this. */
     boolean isTried() {
-        boolean logsIn = login.filter(Login::canProbe).isPresent();
+        boolean logsIn = canLogIn(login, site, keys);
         return recent.keySet().stream().filter(kind -> kind != Kind.LOGIN || logsIn).map(recent::get)
                 .map(probes -> probes.since(0).stream().filter(probe -> probe.end() != Probes.OPEN).toList())
                 .allMatch(ended -> ended.size() > 1 || ended.stream().anyMatch(one -> one.result() == Result.OK));
+    }
+
+    /** Returns whether login probes are possible, and have not been refused. */
+    static boolean canLogIn(Optional<Login> ofSetup, LoadSite site, ProbeKeys keys) {
+        return ofSetup.isPresent() ? ofSetup.get().canProbe() : site.logsIn() && !keys.isLoginRefused();
     }
 
     private void issue() {
@@ -113,7 +124,7 @@ final class OccasionalProbes {
             } else if (slot == 1 && recent.containsKey(Kind.UPDATE)) {
                 update();
             } else if (slot == 2 && cycle % loginCycles == client.number % loginCycles) {
-                login.filter(Login::canProbe).ifPresent(this::logIn);
+                logIn();
             } else if (slot == Probe.CYCLE - 1 && !deletable.isEmpty()) {
                 delete(deletable.remove());
             }
@@ -140,7 +151,35 @@ final class OccasionalProbes {
         });
     }
 
-    private void logIn(Login how) {
+    private void logIn() {
+        if (recent.containsKey(Kind.LOGIN) && canLogIn(login, site, keys)) {
+            login.ifPresentOrElse(this::repeatSetupLogin, this::logInAsApplication);
+        }
+    }
+
+    private void logInAsApplication() {
+        Probe probe = begin(Kind.LOGIN, "", "");
+        client.send(Kind.LOGIN, "", false, reply -> {
+            if (REFUSALS.contains(reply.answer().httpStatus())) {
+                judgeRefusal(probe, reply);
+            } else {
+                end(probe, reply.node(), reply.answer().done() ? "" : reply.reason());
+            }
+        });
+    }
+
+    /** A restore or a lossy failover can remove Longhaul's new role, where an application's older one would stay. */
+    private void judgeRefusal(Probe probe, ProbeClient.Reply refusal) {
+        client.send(Kind.READ, keys.updated(client.number, 0), false, read -> {
+            Result result = read.answer().ofTheKey() ? Result.REFUSED : Result.FAILED;
+            if (result == Result.REFUSED) {
+                keys.recordRefusal();
+            }
+            end(probe, result, refusal.node(), refusal.reason());
+        });
+    }
+
+    private void repeatSetupLogin(Login how) {
         Probe probe = begin(Kind.LOGIN, "", "");
         AtomicBoolean ended = new AtomicBoolean();
         Consumer<String> once = failure -> {

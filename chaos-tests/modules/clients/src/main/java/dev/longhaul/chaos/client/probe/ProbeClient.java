@@ -17,7 +17,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /**
  * Sends the probes of one region. It chooses nodes as the workload's {@link Client} does and follows redirects, but it
@@ -35,57 +34,30 @@ final class ProbeClient {
     private final LoadSite site;
     private final LoadSite.ClientSite mine;
     private final Probes.Plan plan;
+    private final Transport direct;
     private final Transport transport;
     private final Set<Request> waiting = new LinkedHashSet<>();
     /** For each node, when the latest write that it acknowledged was sent. */
     private final long[] lastWritten;
-    private NodeChooser chooser;
-    private boolean followsRedirects;
+    private final NodeChooser chooser;
     private boolean closed;
 
     /** @param reason why the request failed, if the answer is not the expected one */
     record Reply(Answer answer, int node, String reason) {}
 
-    ProbeClient(int number, LoadSite site, Transport.Maker transports, Probes.Plan plan) {
+    ProbeClient(int number, LoadSite site, Transport.Maker transports, Probes.Plan plan, String keyPrefix) {
         this.number = number;
         this.site = site;
         this.plan = plan;
         mine = site.clients().get(number);
         lastWritten = new long[mine.distances().size()];
-        transport = transports.of(number, node -> {});
-        useUsualNodes();
-    }
-
-    private void useUsualNodes() {
+        direct = transports.of(number, node -> {});
         // Each node gets a status request about once per interval.
         long pause = Math.max(Scouts.PAUSE, plan.interval() / (lastWritten.length + 1));
-        chooser = NodeChooser.of(site, number, transport,
-                new NodeChooser.Search(pause, Math.min(LeaderAim.AVOID, plan.interval() / 2), node -> false,
-                        plan.interval()),
+        chooser = NodeChooser.of(site, number, direct, transports, new NodeChooser.Search(pause,
+                Math.min(LeaderAim.AVOID, plan.interval() / 2), node -> false, plan.interval(), keyPrefix),
                 this::sendWaiting);
-        followsRedirects = !mine.fixed();
-    }
-
-    /** Undoes {@link #tryEveryNode}, because a follower's answer need not show whether a write was lost. */
-    void stopTryingEveryNode() {
-        if (!followsRedirects && !mine.fixed()) {
-            chooser.stop();
-            useUsualNodes();
-            chooser.start();
-        }
-    }
-
-    /** Begins with the present node. A client with endpoints of its own keeps them. */
-    void tryEveryNode() {
-        if (followsRedirects) {
-            List<Integer> nodes = Stream.concat(Stream.of(chooser.node()), mine.nearest().stream())
-                    .filter(node -> node != Belief.NOBODY).distinct().toList();
-            chooser.stop();
-            chooser = NodeChooser.among(nodes, site, number, transport, plan.interval());
-            followsRedirects = false;
-            transport.allowForwarding();
-            sendWaiting();
-        }
+        transport = chooser.route(direct);
     }
 
     void start() {
@@ -128,9 +100,9 @@ final class ProbeClient {
         transport.end();
     }
 
-    /** Sends a request to this node alone. Its answer does not affect which node the other probes ask. */
+    /** Sends a request that this node may not forward. Its answer does not affect the other probes. */
     Handle sendTo(int node, Call call, Transport.Exchange exchange) {
-        return transport.send(node, call, plan.timeout(), exchange);
+        return direct.send(node, call, plan.timeout(), exchange);
     }
 
     private void sendWaiting() {
@@ -166,7 +138,8 @@ final class ProbeClient {
         void send() {
             cancelTimers();
             boolean local = kind.series() == Probe.Kind.READ && site.local() && site.stay().isPresent();
-            int next = local ? chooser.nodeOfStaleReads() : chooser.node();
+            NodeChooser asked = kind == Probe.Kind.READ_BACK ? chooser.withoutDetours() : chooser;
+            int next = local ? asked.nodeOfStaleReads() : asked.node();
             if (closed || now() > lastChance) {
                 end(Answer.NONE, explanationOr(NO_ENDPOINT));
             } else if (next == Belief.NOBODY) {
@@ -187,14 +160,21 @@ final class ProbeClient {
             patience = site.stay(plan.timeout()).orElse(plan.timeout()) + handshake;
             timers.add(transport.schedule(Client.SUSPICIOUS + 3 * distance / 2 + handshake, chooser::doubt));
             timers.add(transport.schedule(plan.timeout() + handshake, () -> end(Answer.NONE, explanationOr(TIMEOUT))));
-            Call call = kind == Probe.Kind.DELETE
-                    ? new Call.Delete(key, plan.timeout())
-                    : writes() ? new Call.Put(key, value, plan.timeout()) : new Call.Get(key, false, plan.timeout());
             if (newConnection) {
-                transport.sendOnNewConnection(node, call, patience, this);
+                transport.sendOnNewConnection(node, call(), patience, this);
             } else {
-                transport.send(node, call, patience, this);
+                transport.send(node, call(), patience, this);
             }
+        }
+
+        private Call call() {
+            return switch (kind) {
+                case LOGIN -> Call.Named.LOGIN;
+                case DELETE -> new Call.Delete(key, plan.timeout());
+                default -> writes()
+                        ? new Call.Put(key, value, plan.timeout())
+                        : new Call.Get(key, false, plan.timeout());
+            };
         }
 
         @Override
@@ -205,7 +185,7 @@ final class ProbeClient {
             if (answer.ofTheKey()) {
                 lastWritten[node] = writes() ? Math.max(lastWritten[node], sent) : lastWritten[node];
                 chooser.served(node);
-            } else if (answer.kind() == Answer.Kind.NOT_LEADER && followsRedirects) {
+            } else if (answer.kind() == Answer.Kind.NOT_LEADER && !mine.fixed()) {
                 explain(reason(answer));
                 redirect(answer);
                 return;
@@ -233,9 +213,9 @@ final class ProbeClient {
             end(Answer.NONE, reason(reached, now() - sent, patience));
         }
 
-        /** A node may fail only updates or old secrets. Leaving it would turn that into an outage of everything. */
+        /** A node may fail only updates, old secrets or logins. Leaving it would make everything fail. */
         private boolean isAboutNode() {
-            return kind != Probe.Kind.UPDATE && kind != Probe.Kind.OLD_READ;
+            return kind != Probe.Kind.UPDATE && kind != Probe.Kind.OLD_READ && kind != Probe.Kind.LOGIN;
         }
 
         /** Requests from an outage can time out after it. Leaving the node then would prolong the outage. */

@@ -24,7 +24,7 @@ final class ProbeKeys {
     private static final int SAMPLE = 8;
 
     final OldSecrets old = new OldSecrets();
-    private final String prefix;
+    final String prefix;
     private final Set<String> unverified = new LinkedHashSet<>();
     private final Set<String> found = new LinkedHashSet<>();
     private final Set<String> missing = new LinkedHashSet<>();
@@ -37,7 +37,7 @@ final class ProbeKeys {
     private BooleanSupplier hasRoom = () -> true;
     private final Set<List<Object>> served = ConcurrentHashMap.newKeySet();
     private volatile boolean full;
-    private boolean refusalRecorded;
+    private volatile boolean refusalRecorded;
     private long updates;
     private int series;
     private int taken;
@@ -109,6 +109,10 @@ final class ProbeKeys {
     /** Any thread may call this. */
     boolean hasServed(String region, Probe.Kind kind) {
         return served.contains(List.of(region, kind));
+    }
+
+    boolean isLoginRefused() {
+        return refusalRecorded;
     }
 
     /** Notes that the login's refusal is being recorded, and returns whether it is the first time. */

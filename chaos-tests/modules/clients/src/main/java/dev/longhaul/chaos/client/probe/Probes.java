@@ -50,6 +50,7 @@ public final class Probes {
     private Plan plan;
     private volatile boolean running;
     private BooleanSupplier hostIsBusy = () -> false;
+    private Runnable loginSetup = () -> {};
     private Requests requests = new Requests(false, Optional.empty(), Optional.empty());
 
     /** What a system offers or needs besides writes and reads. */
@@ -117,6 +118,12 @@ public final class Probes {
         return this;
     }
 
+    /** Sets what prepares the application's login. It runs only for probes that may send one. */
+    public Probes preparingLogin(Runnable setup) {
+        loginSetup = setup;
+        return this;
+    }
+
     public boolean isHostBusy() {
         return hostIsBusy.getAsBoolean();
     }
@@ -137,6 +144,9 @@ public final class Probes {
     /** Starts probing. The regions take turns within each interval. */
     public void start(Plan wanted) {
         plan = wanted;
+        if (wanted.application() && requests.login().isEmpty()) {
+            loginSetup.run();
+        }
         requests.declared().ifPresent(declared -> declared.reserve(SPARE_KEYS + DeclaredKeys.BATCH + Math.round(
                 DECLARED_SECONDS * sites.get().clients().size() * wanted.rate() * (1 + 1.0 / Probe.CYCLE))));
         connect();
@@ -178,7 +188,7 @@ public final class Probes {
         site = sites.get();
         Transport.Maker maker = transports.get();
         List<ProbeClient> connected = IntStream.range(0, site.clients().size())
-                .mapToObj(number -> new ProbeClient(number, site, maker, plan)).toList();
+                .mapToObj(number -> new ProbeClient(number, site, maker, plan, keys.prefix)).toList();
         thread.execute(() -> {
             clients.addAll(connected);
             clients.forEach(ProbeClient::start);
@@ -188,14 +198,6 @@ public final class Probes {
     /** Multiplies the rate of some regions for as long as their probes succeed promptly. */
     public void accelerate(Predicate<String> regions, double factor) {
         series.stream().filter(one -> regions.test(one.region())).forEach(one -> one.accelerate(factor));
-    }
-
-    /**
-     * Makes the clients try every node, and lets nodes forward their requests, until the next read-back. A client that
-     * knew only the leader would fail behind a cut link where a good application does not.
-     */
-    public void tryEveryNode() {
-        thread.execute(() -> clients.forEach(ProbeClient::tryEveryNode));
     }
 
     /** Makes a client send further probes to one node, whoever leads, until {@link #leaveOldLeader}. */
@@ -231,7 +233,7 @@ public final class Probes {
 
     /** Returns whether a kind of occasional probe has ever succeeded in a region, and is still being sent. */
     public boolean hasServed(String region, Probe.Kind kind) {
-        if (kind == Probe.Kind.LOGIN && requests.login().filter(Login::canProbe).isEmpty()) {
+        if (kind == Probe.Kind.LOGIN && !OccasionalProbes.canLogIn(requests.login(), site, keys)) {
             return false;
         }
         return plan.application() && keys.hasServed(region, kind) && (kind != Probe.Kind.DELETE || !keys.isFull());
@@ -293,7 +295,6 @@ public final class Probes {
     }
 
     private CompletableFuture<Void> readBack(List<String> wanted, long patience) {
-        clients.forEach(ProbeClient::stopTryingEveryNode);
         return new ReadBack(List.copyOf(clients), site, plan, keys, sink, hostIsBusy).start(wanted, patience);
     }
 

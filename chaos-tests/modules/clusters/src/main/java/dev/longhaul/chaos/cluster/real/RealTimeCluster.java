@@ -180,6 +180,9 @@ public abstract class RealTimeCluster implements Cluster {
         journal.check();
         long keys = Math.min(workload.keys(), Math.round(DECLARED_SECONDS * workload.rate()) + 1) * clients().size();
         deployment().declaredKeys().ifPresent(declared -> declared.reserve(keys + DeclaredKeys.BATCH));
+        if (workload.mix().loginShare() > 0) {
+            deployment().prepareLogin(true);
+        }
         Streams draws = streams.named("load " + (loads.size() + 1));
         Load load = OpenLoopLoad.start(backend.mark() + id + "-l" + (loads.size() + 1), site(), addresses(),
                 inSession(), workload.withKeyPrefix(backend.mark() + workload.keyPrefix()),
@@ -191,7 +194,7 @@ public abstract class RealTimeCluster implements Cluster {
     private LoadSite site() {
         return new LoadSite(id, clients(), backend::now, journal::trial, () -> journal.view().leader(),
                 journal::publish, deployment().stay(), deployment().answersLate(), deployment().readsLocally(),
-                journal.view().isLeaderless(), journal::publish);
+                journal.view().isLeaderless(), deployment().takesDetours(), deployment().logsIn(), journal::publish);
     }
 
     /** Returns how clients reach the nodes, and log in again if they must. */
@@ -211,6 +214,7 @@ public abstract class RealTimeCluster implements Cluster {
                     backend.mark(), journal::publish)
                     .with(new Probes.Requests(deployment().canDelete(), deployment().login(),
                             deployment().declaredKeys()))
+                    .preparingLogin(() -> deployment().prepareLogin(false))
                     .yielding(() -> deployment().answersLate() && HostLoad.isSaturated());
         }
         return Optional.ofNullable(probes);

@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.product.cluster;
 
+import dev.longhaul.chaos.client.Transport.Call;
 import dev.longhaul.chaos.product.descriptor.ApplicationForms;
 import dev.longhaul.chaos.product.descriptor.DescribedApplication;
 import dev.longhaul.chaos.product.descriptor.NamedOperation;
@@ -9,6 +10,7 @@ import dev.longhaul.chaos.product.descriptor.SystemFailure;
 import dev.longhaul.chaos.product.log.HttpAnswer;
 import dev.longhaul.chaos.product.request.NamedOperations;
 import dev.longhaul.chaos.product.request.ServerValues;
+import dev.longhaul.text.Warnings;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
@@ -36,6 +38,8 @@ final class ApplicationSetup implements NamedOperations {
     private static final int REVOKING_THREADS = 8;
     /** A request may take its whole time, but a refusal is repeated only for these nanoseconds. */
     private static final long CLEANUP_RETRIES = 2_000_000_000;
+    /** A token that may not create the login's role delays the first trial by this many nanoseconds. */
+    private static final long LOGIN_RETRIES = 15_000_000_000L;
     /** Bounds the memory. Further leases are left to expire. */
     private static final int MAX_REVOCATIONS = 500_000;
 
@@ -48,6 +52,8 @@ final class ApplicationSetup implements NamedOperations {
     private final Queue<Revocation> revocations = new LinkedBlockingQueue<>(MAX_REVOCATIONS);
     private final Set<String> problems = new ConcurrentSkipListSet<>();
     private volatile long cap = 1;
+    private boolean loginTried;
+    private Optional<SystemFailure> loginFailure = Optional.empty();
 
     ApplicationSetup(DescribedNodes cluster) {
         this.cluster = cluster;
@@ -73,6 +79,41 @@ final class ApplicationSetup implements NamedOperations {
                 }
             }
         }
+    }
+
+    /** Returns whether clients can log in now. Longhaul creates no role in an existing cluster unasked. */
+    synchronized boolean prepareLogin(boolean required) throws InterruptedException {
+        if (!loginTried && !isExisting()) {
+            loginTried = true;
+            Optional<NamedOperation> login = cluster.system.login();
+            if (login.isPresent()) {
+                setUpLogin(login.get(), required);
+            }
+        }
+        if (required && loginFailure.isPresent()) {
+            throw loginFailure.get();
+        }
+        return logsIn();
+    }
+
+    private void setUpLogin(NamedOperation login, boolean required) throws InterruptedException {
+        try {
+            for (SetUpStep step : login.setup()) {
+                long deadline = System.nanoTime() + LOGIN_RETRIES;
+                send(step, Map.of(), "the setup of application.login failed", () -> System.nanoTime() < deadline);
+            }
+            prepared.put(Call.Named.LOGIN.operation(), login);
+        } catch (SystemFailure failed) {
+            loginFailure = Optional.of(failed);
+            if (!required) {
+                Warnings.add("the logins of " + cluster.system.name() + " are not measured, because the setup of"
+                        + " application.login failed. Allow the token its requests, or set 'clients.loginProbes: no'.");
+            }
+        }
+    }
+
+    boolean logsIn() {
+        return prepared.containsKey(Call.Named.LOGIN.operation());
     }
 
     private boolean isExisting() {

@@ -254,6 +254,11 @@ public abstract class DescribedNodes implements Deployment {
     }
 
     @Override
+    public boolean takesDetours() {
+        return system.takesDetours();
+    }
+
+    @Override
     public boolean canDelete() {
         return system.operations().containsKey(Operation.Kind.DELETE);
     }
@@ -289,6 +294,16 @@ public abstract class DescribedNodes implements Deployment {
             login = ClusterFailure.whileDoing("checking the login", () -> new ClientLogin(this, steps));
         }
         return Optional.ofNullable(login);
+    }
+
+    @Override
+    public void prepareLogin(boolean required) {
+        ClusterFailure.whileDoing("setting up the login", () -> application.prepareLogin(required));
+    }
+
+    @Override
+    public boolean logsIn() {
+        return application.logsIn();
     }
 
     /** Returns the nodes to which the first client region connects. */

@@ -28,8 +28,9 @@ public final class ApplicationForms {
     public static final String PREFIX = "prefix";
 
     static final ProjectFiles SHIPPED = new ProjectFiles("systems/applications", List.of("etcd", "openbao"));
-    private static final String[] KEYS = {"operations", "mix", "renewal", "watch", "client", "quietLogs"};
+    private static final String[] KEYS = {"operations", "login", "mix", "renewal", "watch", "client", "quietLogs"};
     private static final String[] OPERATION = Filling.requestWith("answers", "keep", "setup", "teardown", "revoke");
+    private static final String[] LOGIN = Filling.requestWith("answers", "setup");
     private static final List<String> STEP = SystemReader.STEP.stream()
             .filter(key -> !List.of("at", "restart", "restored", "every", "if").contains(key)).toList();
     private static final List<String> OF_REQUEST = List.of("key", "value", "ttl");
@@ -100,7 +101,14 @@ public final class ApplicationForms {
         Forms.optional(fields, "quietLogs", key -> fields.fields(key, "from", "to"))
                 .ifPresent(change -> quietLogs.put(change.text("from"), change.text("to")));
         return new DescribedApplication(new Application(declared, mix(names), policy(names), renewal, watch),
-                operations, quietLogs);
+                operations, quietLogs, Forms.optional(fields, "login", key -> login(fields.fields(key, LOGIN))));
+    }
+
+    private NamedOperation login(Fields own) {
+        Set<String> known = new HashSet<>(secrets);
+        List<SetUpStep> setup = steps(own, "setup", known);
+        Ask ask = RequestForms.ask(sameProtocol(own), Forms.templatesByName(clients, "headers", secrets), known);
+        return new NamedOperation(ask, answers(own, known), Map.of(), setup, List.of(), Optional.empty());
     }
 
     private String operationName(String key) {

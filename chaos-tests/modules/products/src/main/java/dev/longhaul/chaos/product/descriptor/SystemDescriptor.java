@@ -7,7 +7,9 @@ import dev.longhaul.chaos.product.log.LogRule;
 import dev.longhaul.regions.NodeRole;
 import dev.longhaul.results.record.Reason;
 import dev.longhaul.results.record.Routing;
+import dev.longhaul.results.record.SystemRecord;
 import dev.longhaul.results.record.Timeouts;
+import dev.longhaul.text.yaml.ProfileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -105,6 +107,29 @@ public record SystemDescriptor(String name, String title, String version, String
             });
         }
         return all;
+    }
+
+    /** Returns the application's login, unless the file turns login probes off. */
+    public Optional<NamedOperation> login() {
+        if (!procedures.clients().loginProbes()) {
+            return Optional.empty();
+        }
+        try {
+            return procedures.application().get().login;
+        } catch (ProfileException unusable) {
+            // A descriptor can inherit a shipped application whose secrets it lacks.
+            return Optional.empty();
+        }
+    }
+
+    /** Returns the terms of its clients, if this share of their requests are logins. */
+    public SystemRecord.Clients clients(double loginShare) {
+        return new SystemRecord.Clients(takesDetours(), login().isPresent(), loginShare);
+    }
+
+    /** A project's clients keep their endpoints. A built-in node's clients are those of its simulation. */
+    public boolean takesDetours() {
+        return routing() != Routing.ENDPOINTS && !processes.stream().allMatch(ProcessKind::isBuiltIn);
     }
 
     /** Returns how its clients choose a node. */

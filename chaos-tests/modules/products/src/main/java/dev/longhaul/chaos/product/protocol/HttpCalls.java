@@ -21,11 +21,18 @@ import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
-/** A {@link Dialect} on the clients' connections. */
-record HttpCalls(Dialect dialect) implements HttpDialect {
+/** A {@link Dialect} on the connections of one transport. */
+final class HttpCalls implements HttpDialect {
+    private final Dialect dialect;
+    private boolean allowsForwarding;
+
+    HttpCalls(Dialect dialect) {
+        this.dialect = dialect;
+    }
+
     @Override
     public FullHttpRequest request(Call call, int node) {
-        HttpAsked asked = dialect.request(call);
+        HttpAsked asked = allowsForwarding ? dialect.forwardableRequest(call) : dialect.request(call);
         ByteBuf body = Unpooled.copiedBuffer(asked.body(), StandardCharsets.UTF_8);
         FullHttpRequest request = new DefaultFullHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.valueOf(asked.method()),
                 asked.path(), body);
@@ -36,7 +43,7 @@ record HttpCalls(Dialect dialect) implements HttpDialect {
 
     @Override
     public void allowForwarding() {
-        dialect.allowForwarding();
+        allowsForwarding = true;
     }
 
     @Override

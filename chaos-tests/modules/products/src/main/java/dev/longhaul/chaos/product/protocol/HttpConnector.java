@@ -151,7 +151,7 @@ final class HttpConnector implements Connector {
 
     @Override
     public Transport.Maker clients(Wires wires, Dialect dialect) {
-        return wires.http(new HttpCalls(dialect), trust);
+        return (client, idleLost) -> wires.http(new HttpCalls(dialect), trust).of(client, idleLost);
     }
 
     @Override

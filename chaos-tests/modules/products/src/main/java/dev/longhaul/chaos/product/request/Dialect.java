@@ -17,7 +17,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.ToIntFunction;
-import java.util.stream.Collectors;
 
 /**
  * How clients speak to one cluster of a system: each call a request, each answer an outcome. It does no input or output, and keeps the secrets
@@ -30,7 +29,6 @@ public final class Dialect {
     private final Optional<NamedOperations> named;
     private final RememberedValues memory;
     private final ServerValues serverValues;
-    private Set<String> omittedHeaders = Set.of();
 
     /**
      * @param values what the set-up has left, by name
@@ -66,27 +64,19 @@ public final class Dialect {
      * @throws IllegalArgumentException if the system has no such operation
      */
     public HttpAsked request(Call call) {
-        HttpAsked asked = withAllHeaders(call);
-        if (omittedHeaders.isEmpty()) {
-            return asked;
-        }
-        Map<String, String> headers = new LinkedHashMap<>(asked.headers());
-        headers.keySet().removeAll(omittedHeaders);
-        return new HttpAsked(asked.method(), asked.path(), headers, asked.body());
-    }
-
-    /** Omits the headers that make a node refuse a request for the leader. */
-    public void allowForwarding() {
-        omittedHeaders = operations.values().stream().flatMap(operation -> operation.directHeaders().stream())
-                .collect(Collectors.toSet());
-    }
-
-    private HttpAsked withAllHeaders(Call call) {
         if (call instanceof RequestRun run) {
             return serverValues.requestOrStandIn(run.step().ask(), run.values());
         }
         return serverValues.requestOrStandIn(
                 call instanceof Call.Named one ? declared(one).ask() : operation(call).ask(), values(call));
+    }
+
+    /** Like {@link #request}, but without the headers that keep a node from forwarding it to the leader. */
+    public HttpAsked forwardableRequest(Call call) {
+        HttpAsked asked = request(call);
+        Map<String, String> headers = new LinkedHashMap<>(asked.headers());
+        operations.values().forEach(operation -> operation.directHeaders().forEach(headers::remove));
+        return new HttpAsked(asked.method(), asked.path(), headers, asked.body());
     }
 
     /** What a node's answer to the call says. */

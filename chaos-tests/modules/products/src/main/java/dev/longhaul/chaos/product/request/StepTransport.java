@@ -59,7 +59,7 @@ final class StepTransport extends EventLoopTransport {
 
     @Override
     public void allowForwarding() {
-        dialect.allowForwarding();
+        all.values().forEach(Transport::allowForwarding);
     }
 
     @Override

@@ -169,8 +169,9 @@ class DialectTest {
         Dialect openbao = new Dialect(SystemFiles.load("openbao").operations(), Map.of("secret.token", "s.abc"),
                 ClusterNames::nodeIn);
 
-        openbao.allowForwarding();
+        Call write = new Call.Put("k", "v", 1);
 
-        assertEquals(Map.of("X-Vault-Token", "s.abc"), openbao.request(new Call.Put("k", "v", 1)).headers());
+        assertEquals(Map.of("X-Vault-Token", "s.abc"), openbao.forwardableRequest(write).headers());
+        assertEquals("true", openbao.request(write).headers().get("X-Vault-No-Request-Forwarding"));
     }
 }

@@ -39,7 +39,7 @@ final class PlannedHeader {
         SystemDescriptor product = system.running().get().descriptor();
         SystemRecord record = new SystemRecord(product.name(), product.title(), product.version(), "", "", "",
                 product.timing().orElseThrow().shipped(), false, FollowerTimer.RESET)
-                .withSysctls("", product.sysctls()).withRouting(product.routing());
+                .withSysctls("", product.sysctls()).withRouting(product.routing(), product.clients(0));
         return system.fill().map(record::withFill).orElse(record);
     }
 }

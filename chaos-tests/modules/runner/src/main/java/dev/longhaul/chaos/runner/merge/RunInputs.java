@@ -41,6 +41,10 @@ public final class RunInputs {
             load.put("rate", DigestKey.plain(Digest.of(config.get(Settings.CLIENT_RATE).toString())));
             load.put("writes", DigestKey.plain(
                     Digest.of(String.format(Locale.ROOT, "%.4f", config.workload().mix().writeShare()))));
+            double logins = config.workload().mix().loginShare();
+            if (logins > 0) {
+                load.put("logins", DigestKey.plain(Digest.of(String.format(Locale.ROOT, "%.4f", logins))));
+            }
             config.systems().forEach(system -> inputs.put("the load of " + Cell.withoutFill(system.name()), load));
         }
         config.installation().ifPresent(

@@ -128,7 +128,7 @@ final class Variants {
 
     /** A run that leaves this system out must not undo an earlier separation. */
     private Optional<String> routing(SystemRecord system) {
-        return laterRecord(system).flatMap(now -> Routing.differing(system, now)).map(own -> ROUTING + own.word())
+        return laterRecord(system).flatMap(now -> Routing.differing(system, now)).map(own -> ROUTING + own)
                 .or(() -> Stream.of(EarlierVariant.settings(system.name()).split(", "))
                         .filter(setting -> setting.startsWith(ROUTING)).findFirst());
     }

@@ -174,6 +174,21 @@ class EarlierTrialsTest {
     }
 
     @Test
+    void trialsWithoutDetoursAreNotPooledWithNewOnes() throws IOException {
+        header(run -> ((ObjectNode) run.at("/systems/0")).put("routing", "leader"));
+        EarlierTrials released = EarlierTrials.read(first);
+        header(run -> ((ObjectNode) run.at("/systems/0")).putObject("clients").put("detours", true)
+                .put("logs_in", false).put("login_share", 0));
+        EarlierTrials today = EarlierTrials.read(first);
+
+        assertEquals(List.of("longhaul+earlier+routing=no-detours", "longhaul"),
+                new Addition(released, today.header(), false).header().cells().stream()
+                        .map(cell -> cell.cell().system()).toList());
+        assertTrue(assertThrows(IOException.class, () -> MergeRules.check(List.of(released, today)))
+                .getMessage().contains("the client routing of longhaul (no-detours and detours)"));
+    }
+
+    @Test
     void packetLinksAreNotPooledWithAProxy() throws IOException {
         header(run -> ((ObjectNode) run.path("backend_description")).put("kind", "emulated"));
         RunHeader proxied = RunReader.header(first);

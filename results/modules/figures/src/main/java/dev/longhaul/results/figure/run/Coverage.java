@@ -84,7 +84,8 @@ public record Coverage(FaultStandard standard, boolean binding, List<RequiredFau
         private final boolean binding;
         private final boolean bindsLinks;
         private final boolean followerLinks;
-        private final boolean ownEndpoints;
+        private final boolean forwards;
+        private final boolean onlyProbesDetour;
 
         private final List<Hit> hits = new ArrayList<>();
         private final List<FaultRow> roleFaults = new ArrayList<>();
@@ -98,7 +99,8 @@ public record Coverage(FaultStandard standard, boolean binding, List<RequiredFau
             binding = !roles.isEmpty() || project;
             bindsLinks = run.system(cell).filter(SystemRecord::linkFaults).isPresent();
             followerLinks = run.system(cell).filter(SystemRecord::followerLinks).isPresent();
-            ownEndpoints = !run.services(cell).isEmpty();
+            forwards = run.services(cell).isEmpty();
+            onlyProbesDetour = forwards && run.system(cell).flatMap(SystemRecord::clients).isEmpty();
             standard = FaultStandard.of(run, world, cell);
         }
 
@@ -126,7 +128,7 @@ public record Coverage(FaultStandard standard, boolean binding, List<RequiredFau
         /** Takes a valid trial that cut a link. */
         void acceptCut(ClusterRun cluster, FaultRecord fault, Optional<String> leader, FaultRow row) {
             roleFaults.add(row);
-            cuts.add(new LinkCut(row, leader, !ownEndpoints, LinkCut.sites(fault),
+            cuts.add(new LinkCut(row, leader, forwards, onlyProbesDetour, LinkCut.sites(fault),
                     LinkCut.detours(cluster, fault, row)));
             if (row.conclusive()) {
                 coverLink(LinkCut.sites(fault), leader);

@@ -14,11 +14,12 @@ import java.util.stream.Collectors;
  * One valid trial that cut the link between two sites, and how the clients were served meanwhile.
  *
  * @param leader the leader's site when the cut began, if that is known
- * @param triesEveryNode whether the probes tried every node and allowed forwarding, which the workload never does
+ * @param forwards whether the probes could use every node and allow forwarding, unlike those of a Compose project
+ * @param triesEveryNode whether only the probes tried every node and allowed forwarding, as in older runs
  * @param detours the client sites that were served, but by other sites than before, or only in their probes
  */
-public record LinkCut(FaultRow row, Optional<String> leader, boolean triesEveryNode, List<String> sites,
-        List<Detour> detours) {
+public record LinkCut(FaultRow row, Optional<String> leader, boolean forwards, boolean triesEveryNode,
+        List<String> sites, List<Detour> detours) {
     /** A request that was due this shortly before the heal may have been slow, and not stuck. */
     private static final long GRACE = 2_000_000_000L;
     /** A single failed request shows no outage. */

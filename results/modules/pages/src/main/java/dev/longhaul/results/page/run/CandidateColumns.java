@@ -12,6 +12,7 @@ import dev.longhaul.results.page.text.CoverageText;
 import dev.longhaul.results.page.text.Facts;
 import dev.longhaul.results.page.text.FigureText;
 import dev.longhaul.results.page.text.LoadText;
+import dev.longhaul.results.record.SystemRecord;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.verdict.Assessment;
 import dev.longhaul.results.verdict.Criterion;
@@ -47,6 +48,9 @@ record CandidateColumns(Facts facts, List<Product> products) {
         }
         add(columns, Value.of("Read latency").note("median"), "cost", this::readLatency);
         add(columns, Column.LATENCY.heading(facts, products).note("median"), "cost", this::writeLatency);
+        if (products.stream().anyMatch(product -> clients(product).loginShare() > 0)) {
+            add(columns, Value.of("Login latency").note("median"), "downtime", this::logins);
+        }
         add(columns, Value.of("Machines").note("one per process"), "cost", Product::machines);
         return columns;
     }
@@ -167,6 +171,29 @@ record CandidateColumns(Facts facts, List<Product> products) {
 
     private static String withoutLeaderIn(List<String> sites) {
         return "not tested with the leader in " + String.join(" or ", sites);
+    }
+
+    private SystemRecord.Clients clients(Product product) {
+        return facts.header().system(product.cell()).flatMap(SystemRecord::clients)
+                .orElse(new SystemRecord.Clients(false, false, 0));
+    }
+
+    private Answer logins(Product product) {
+        SystemRecord.Clients clients = clients(product);
+        FigureValue downtime = product.figures().get(Figures.LOGIN_DOWNTIME);
+        if (clients.loginShare() > 0 && !clients.logsIn()) {
+            return Answer.missing(downtime.measured() ? "Only probed" : "No login").brief("a write replaced each");
+        }
+        FigureValue latency = product.figures().get(Figures.LOGIN_LATENCY);
+        if (!latency.measured()) {
+            return Answer.missing(Answer.NOT_MEASURED);
+        }
+        return Answer.of(Words.middle(latency.times())).figure(Figures.LOGIN_LATENCY.key())
+                .brief(downtime.measured() ? loginOutage(downtime.times()) : "");
+    }
+
+    private static String loginOutage(Sample outages) {
+        return outages.longest() == 0 ? "no outage" : "down for " + Words.longest(outages);
     }
 
     private Answer writeLatency(Product product) {

@@ -160,6 +160,9 @@ record RecordScope(Facts facts, RecordInputs inputs) {
             new TreeMap<>(system.settings()).values().forEach(configuration::note);
         }
         system.routing().ifPresent(routing -> configuration.note(routing.description()));
+        if (system.takesDetours()) {
+            configuration.note("While that fails, they try every node and allow forwarding");
+        }
         boolean triesEveryNode = facts.featured().stream().filter(one -> one.cell().system().equals(system.name()))
                 .flatMap(one -> one.targets().covered().cuts().stream()).anyMatch(LinkCut::triesEveryNode);
         if (triesEveryNode) {

@@ -40,8 +40,9 @@ public final class LinkText {
             return Optional.of(outage(stopped.get()) + " Add a second path.");
         }
         boolean unlikeWorkload = coverage.cuts().stream().anyMatch(LinkCut::triesEveryNode);
-        String advice = " Let your clients try every site" + (unlikeWorkload ? " and allow forwarding" : "")
-                + ", as the probes did.";
+        boolean forwarded = coverage.cuts().stream().anyMatch(LinkCut::forwards);
+        String advice = " Let your clients try every site" + (forwarded ? " and allow forwarding" : "")
+                + (unlikeWorkload ? ", as the probes did." : ".");
         if (servedOnlyProbes(coverage)) {
             return probesOnly(coverage).map(text -> unlikeWorkload ? text + advice : text);
         }
@@ -73,7 +74,9 @@ public final class LinkText {
         List<String> clients = cuts.stream().flatMap(cut -> cut.detours().stream()).filter(kind).map(Detour::client)
                 .distinct().toList();
         String named = links.size() > MOST_NAMED ? "one of " + links.size() + " links" : String.join(" or ", links);
-        return Optional.of("With " + named + " cut, the probes in " + Words.list(clients));
+        boolean ofProbes = cuts.stream().anyMatch(LinkCut::triesEveryNode) || servedOnlyProbes(coverage);
+        return Optional.of("With " + named + " cut, the " + (ofProbes ? "probes" : "clients") + " in "
+                + Words.list(clients));
     }
 
     /** Returns which clients a cut's figure is for, such as "probes only, via eu-west-1"; empty if for all. */
@@ -83,7 +86,10 @@ public final class LinkText {
         if (via.isEmpty()) {
             return probesOnly ? PROBES_ONLY : "";
         }
-        return (probesOnly ? PROBES_ONLY + "," : "probes") + " via " + Words.list(via);
+        if (probesOnly) {
+            return PROBES_ONLY + ", via " + Words.list(via);
+        }
+        return (cut.triesEveryNode() ? "probes via " : "via ") + Words.list(via);
     }
 
     /** Returns the cuts that a configuration lacks, each as an entry of a list. */

@@ -77,7 +77,9 @@ public record LoadText(Facts facts, Cell cell) {
                         TrialRecord::trial, trial -> new Span(trial.phases().from(), trial.phases().to()),
                         (first, same) -> first));
         long requests = Stream.concat(run.operations().stream(),
-                run.probes().stream().filter(probe -> faults.containsKey(probe.trial()) && probe.measuresService())
+                run.probes().stream()
+                        .filter(probe -> faults.containsKey(probe.trial())
+                                && (probe.measuresService() || probe.kind() == Probe.Kind.LOAD_LOGIN))
                         .map(Probe::request))
                 .filter(one -> faults.containsKey(one.trial()) && faults.get(one.trial()).contains(one.t())).count();
         return requests == 0 || facts.figures(cell).application().lines(Impact.class).findAny().isPresent()
