@@ -30,7 +30,7 @@ public final class Distances {
     public static World stretched(World world, double factor) {
         return new World(world.name(), world.title(), world.nodes(), world.clients(), scaled(world.oneWay(), factor),
                 world.jitterShare(), world.drift(), world.episodes(), world.sources(), world.roles(), world.loss(),
-                world.packets(), world.exposure(), scaled(world.spare(), factor));
+                world.packets(), world.exposure(), scaled(world.spare(), factor), world.processes());
     }
 
     private static Map<RegionPair, Long> scaled(Map<RegionPair, Long> delays, double factor) {

@@ -52,7 +52,7 @@ final class LossReader {
         reader.shares.values().removeIf(share -> share == 0);
         return new World(world.name(), world.title(), world.nodes(), world.clients(), world.oneWay(),
                 world.jitterShare(), world.drift(), world.episodes(), sources, world.roles(), reader.shares,
-                world.packets(), world.exposure(), world.spare());
+                world.packets(), world.exposure(), world.spare(), world.processes());
     }
 
     private boolean keepsSomeOf(Map<RegionPair, Double> table) {

@@ -21,10 +21,10 @@ public final class NodeRoles {
     private final List<String> nodes;
     private final List<NodeRole> roles;
 
-    private NodeRoles(Fields fields, List<String> nodes) {
+    private NodeRoles(Fields fields, List<String> nodes, List<NodeRole> marked) {
         this.fields = fields;
         this.nodes = nodes;
-        roles = new ArrayList<>(Collections.nCopies(nodes.size(), NodeRole.VOTER));
+        roles = new ArrayList<>(marked);
     }
 
     /**
@@ -34,7 +34,12 @@ public final class NodeRoles {
      * @throws ProfileException if an entry names no node, a node gets two roles, or no voter is left
      */
     public static List<NodeRole> read(Fields fields, List<String> nodes) {
-        NodeRoles reader = new NodeRoles(fields, nodes);
+        return read(fields, nodes, Collections.nCopies(nodes.size(), NodeRole.VOTER));
+    }
+
+    /** @param marked the roles that the list of nodes itself gives */
+    static List<NodeRole> read(Fields fields, List<String> nodes, List<NodeRole> marked) {
+        NodeRoles reader = new NodeRoles(fields, nodes, marked);
         reader.assign(NON_VOTERS, NodeRole.NON_VOTER);
         reader.assign(WITNESSES, NodeRole.WITNESS);
         return List.copyOf(reader.roles);

@@ -10,8 +10,8 @@ import java.util.Map;
 /** Reads a region profile; see {@code docs/guides/define-a-topology.md} for the format. */
 final class ProfileReader {
 
-    private static final List<String> KEYS = List.of("title", "nodes", NodeRoles.NON_VOTERS, NodeRoles.WITNESSES,
-            "clients", "matrix", "roundTrips", "oneWay",
+    static final List<String> KEYS = List.of("title", "nodes", ProcessSites.KEY, NodeRoles.NON_VOTERS,
+            NodeRoles.WITNESSES, "clients", "matrix", "roundTrips", "oneWay",
             "local", "jitter", "drift", "episodes", LossReader.KEY, PacketsReader.KEY, ExposureReader.DISTURBANCES,
             ExposureReader.FAILURES, ExposureReader.OBSERVED, Recordings.KEY, Recordings.UNRECORDED, "source");
     private static final long SECOND = 1_000_000_000L;
@@ -24,7 +24,7 @@ final class ProfileReader {
 
     private ProfileReader(ProfileFiles.Found profile, String path, Yaml document) {
         this.profile = profile;
-        this.fields = Fields.of(profile.label(), path, document, KEYS);
+        this.fields = Fields.inAnySpelling(profile.label(), path, document, KEYS);
     }
 
     static World read(ProfileFiles.Found profile) {
@@ -40,8 +40,13 @@ final class ProfileReader {
 
     private World world() {
         String title = fields.text("title");
-        List<String> nodes = fields.texts("nodes", 1, World.MOST_SITES);
-        List<NodeRole> roles = NodeRoles.read(fields, nodes);
+        ProcessSites sites = ProcessSites.read(fields);
+        if (!sites.has(ProcessSites.NODES)) {
+            // This throws, and lists the keys that the file has.
+            fields.value(ProcessSites.NODES);
+        }
+        List<String> nodes = sites.sites(ProcessSites.NODES);
+        List<NodeRole> roles = NodeRoles.read(fields, nodes, sites.roles(ProcessSites.NODES));
         List<String> clients = fields.has("clients")
                 ? fields.texts("clients", 0, World.MOST_SITES)
                 : NodeRoles.defaultClients(nodes, roles);
@@ -55,8 +60,23 @@ final class ProfileReader {
         Map<RegionPair, Double> loss = measured.loss();
         Exposure exposure = recordings.exposure(measured.exposure());
         roundTrips.report();
-        return new World(profile.name(), title, nodes, clients, oneWay, jitter, drift, episodes, sources, roles, loss,
-                Map.of(), exposure, roundTrips.spare());
+        World world = new World(profile.name(), title, nodes, clients, oneWay, jitter, drift, episodes, sources, roles,
+                loss, Map.of(), exposure, roundTrips.spare(), sites.without(ProcessSites.NODES));
+        checkProcesses(world);
+        return world;
+    }
+
+    private void checkProcesses(World world) {
+        List<String> usable = new SpareSites(world).usable();
+        for (String kind : world.processes().kinds().keySet()) {
+            for (String site : world.processes().sites(kind)) {
+                if (!usable.contains(site)) {
+                    throw fields.fields(ProcessSites.KEY).errorAt(kind, site, "'" + site + "' is none of the sites "
+                            + String.join(", ", usable) + ". To add it, give its RTT to each node's site under"
+                            + " 'roundTrips'.");
+                }
+            }
+        }
     }
 
     private double jitter() {

@@ -31,11 +31,12 @@ import java.util.stream.Stream;
  * @param exposure how often the sites are disturbed, and how often the leader fails
  * @param spare like {@code oneWay}, for the sites that the topology's file gives neither a node nor a client, and
  *            for those whose nodes a deployment does not use
+ * @param processes the names of the sites of each kind of process, for the systems that have that kind
  */
 public record World(String name, String title, List<String> nodes, List<String> clients, Map<RegionPair, Long> oneWay,
         double jitterShare, Drift drift, Episodes episodes, Map<String, String> sources, List<NodeRole> roles,
         Map<RegionPair, Double> loss, Map<RegionPair, PacketEffects> packets,
-        Exposure exposure, Map<RegionPair, Long> spare) implements Serializable {
+        Exposure exposure, Map<RegionPair, Long> spare, ProcessSites processes) implements Serializable {
 
     static final int MOST_SITES = 101;
     /** The key in {@link #sources} of the warnings about doubtful measurements. */
@@ -78,7 +79,7 @@ public record World(String name, String title, List<String> nodes, List<String> 
             double jitterShare, Drift drift, Episodes episodes, Map<String, String> sources, List<NodeRole> roles,
             Map<RegionPair, Double> loss, Map<RegionPair, PacketEffects> packets, Exposure exposure) {
         this(name, title, nodes, clients, oneWay, jitterShare, drift, episodes, sources, roles, loss, packets, exposure,
-                Map.of());
+                Map.of(), ProcessSites.NONE);
     }
 
     /** A topology without exposure. */
@@ -149,7 +150,7 @@ public record World(String name, String title, List<String> nodes, List<String> 
         List<NodeRole> allRoles = new ArrayList<>(roles);
         allRoles.addAll(Collections.nCopies(regions.size(), NodeRole.VOTER));
         return new World(name, title, all, clients, delays, jitterShare, drift, episodes, sources, allRoles, loss,
-                packets, exposure, spare);
+                packets, exposure, spare, processes);
     }
 
     /**
@@ -160,41 +161,54 @@ public record World(String name, String title, List<String> nodes, List<String> 
      * @throws IllegalArgumentException if it has no such region
      */
     public World placed(String as, List<String> places) {
-        List<String> sites = new Positions(nodes.stream().distinct().toList()).resolve(places, name);
-        Map<RegionPair, Long> delays = new LinkedHashMap<>(oneWay);
-        sites.forEach(region -> delays.putIfAbsent(new RegionPair(region, region), 0L));
-        return new World(name + "/" + as, title, sites, clients, delays, jitterShare, drift, episodes, sources,
-                Collections.nCopies(sites.size(), NodeRole.VOTER), loss, packets, exposure,
-                new SpareSites(this).spareIfOnly(sites));
+        return withNodes(as, SpareSites.resolve(nodes.stream().distinct().toList(), places, name));
+    }
+
+    /**
+     * Like {@link #placed}, for the names of sites. A site needs no node in this topology.
+     *
+     * @throws IllegalArgumentException if an RTT is missing
+     */
+    public World withNodes(String as, List<String> sites) {
+        SpareSites others = new SpareSites(this);
+        return new World(name + "/" + as, title, sites, clients, others.delaysWithNodes(sites), jitterShare, drift,
+                episodes, sources, Collections.nCopies(sites.size(), NodeRole.VOTER), loss, packets, exposure,
+                others.spareIfOnly(sites), processes);
+    }
+
+    /** This topology under another name, with other sites for the processes of its systems. */
+    public World withProcesses(String newName, ProcessSites sites) {
+        return new World(newName, title, nodes, clients, oneWay, jitterShare, drift, episodes, sources, roles, loss,
+                packets, exposure, spare, sites);
     }
 
     /** This topology with other roles, one for each node. */
     public World withRoles(List<NodeRole> newRoles) {
         return new World(name, title, nodes, clients, oneWay, jitterShare, drift, episodes, sources, newRoles, loss,
-                packets, exposure, spare);
+                packets, exposure, spare, processes);
     }
 
     /** This topology with other packet loss between its regions. */
     public World withLoss(Map<RegionPair, Double> newLoss) {
         return new World(name, title, nodes, clients, oneWay, jitterShare, drift, episodes, sources, roles, newLoss,
-                packets, exposure, spare);
+                packets, exposure, spare, processes);
     }
 
     /** This topology with other effects on single packets. */
     public World withPackets(Map<RegionPair, PacketEffects> newPackets) {
         return new World(name, title, nodes, clients, oneWay, jitterShare, drift, episodes, sources, roles, loss,
-                newPackets, exposure, spare);
+                newPackets, exposure, spare, processes);
     }
 
     /** This topology with another exposure. */
     public World withExposure(Exposure newExposure) {
         return new World(name, title, nodes, clients, oneWay, jitterShare, drift, episodes, sources, roles, loss,
-                packets, newExposure, spare);
+                packets, newExposure, spare, processes);
     }
 
     public World withTitle(String newTitle) {
         return new World(name, newTitle, nodes, clients, oneWay, jitterShare, drift, episodes, sources, roles, loss,
-                packets, exposure, spare);
+                packets, exposure, spare, processes);
     }
 
     /** The ids of the nodes that count toward a quorum: voters and witnesses. */
@@ -323,7 +337,8 @@ public record World(String name, String title, List<String> nodes, List<String> 
         return "World[name=" + name + ", title=" + title + ", nodes=" + nodes + ", clients=" + clients + ", oneWay="
                 + oneWay + ", jitterShare=" + jitterShare + ", drift=" + drift + ", episodes=" + episodes
                 + ", sources=" + origins + (hasRoles() ? ", roles=" + roles : "")
-                + (loss.isEmpty() ? "" : ", loss=" + loss) + (packets.isEmpty() ? "" : ", packets=" + packets) + "]";
+                + (loss.isEmpty() ? "" : ", loss=" + loss) + (packets.isEmpty() ? "" : ", packets=" + packets)
+                + (processes.isEmpty() ? "" : ", sites=" + processes.kinds()) + "]";
     }
 
     /** The floor(n/2)-th smallest of a leader's n - 1 round trips to its followers: with itself that is a majority. */

@@ -96,7 +96,7 @@ class ProfileTest {
                     + " missing",
             "[office, cloud, us-east-1]|[office, us-west-2]|2:1: nodes: no RTT between office and"
                     + " us-west-2 in regions/data/aws_cloudping_p50_1y.csv. Add it under 'roundTrips'",
-            "nodes: [office, cloud, us-east-1]|nodes: office|2:8: nodes: expected a list of 1 to 101 entries",
+            "nodes: [office, cloud, us-east-1]|nodes: office|2:8: nodes: expected a list with the site of each process",
             "source: our own pings, week 12|title: again|10:1: title: duplicate key (first defined on"
                     + " line 1). Keep only one",
             "title: Two|title: {|2:6: invalid YAML: ",

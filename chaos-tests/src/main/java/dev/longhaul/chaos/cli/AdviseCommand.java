@@ -7,6 +7,7 @@ import dev.longhaul.chaos.input.RunConfig;
 import dev.longhaul.chaos.input.RunProperties;
 import dev.longhaul.chaos.input.Setting;
 import dev.longhaul.chaos.input.Settings;
+import dev.longhaul.chaos.input.Study;
 import dev.longhaul.chaos.product.descriptor.ConfigurationFile;
 import dev.longhaul.chaos.product.draft.ComposeFiles;
 import dev.longhaul.chaos.product.draft.ProjectSettings;
@@ -16,10 +17,12 @@ import dev.longhaul.chaos.tool.advice.AdviceReport;
 import dev.longhaul.chaos.tool.advice.AdviceRequest;
 import dev.longhaul.chaos.tool.advice.CurrentSettings;
 import dev.longhaul.chaos.tool.diagnosis.ProductLogs;
+import dev.longhaul.regions.World;
 import dev.longhaul.results.page.chart.Picture;
 import dev.longhaul.results.page.document.AtomicFile;
 import dev.longhaul.results.page.document.Document;
 import dev.longhaul.text.BadFile;
+import dev.longhaul.text.UserPaths;
 import dev.longhaul.text.Warnings;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -95,14 +98,25 @@ final class AdviseCommand implements Callable<Integer>, Flags.TakesProperties {
         RunConfig config = properties.run(Map.of(), Map.of("cluster", Backend.SIMULATED), SEED.read(properties.given));
         runs.ifPresent(directory -> Writable.directory("--runs", directory));
         Map<Boolean, List<Path>> logs = files.stream().collect(Collectors.partitioningBy(ProductLogs::isLog));
-        AdviceRequest request = new AdviceRequest(CurrentSettings.of(configuration(logs.get(false)), timeouts),
-                config.worlds(), topologyOptions(), config.seed(), aggressive, Warnings.all(), TopologyText::lines);
+        Optional<ConfigurationFile> file = configuration(logs.get(false));
+        AdviceRequest request = new AdviceRequest(CurrentSettings.of(file, timeouts), topologies(config, file),
+                topologyOptions(), config.seed(), aggressive, Warnings.all(), TopologyText::lines);
         AdviceReport report = logs.get(true).isEmpty()
                 ? AdviceReport.of(request)
                 : AdviceReport.of(request, ProductLogs.read(logs.get(true)));
         report.console().forEach(System.out::println);
         System.out.println(write(report.page(), report.files(), runs.orElse(Path.of(RUNS))));
         return 0;
+    }
+
+    /** In a study, the candidates that have the file say where its processes run. */
+    private List<World> topologies(RunConfig config, Optional<ConfigurationFile> file) throws IOException {
+        String regions = RunProperties.withReleasedNames(properties.given).getOrDefault(Settings.REGIONS.name(), "");
+        if (file.isEmpty() || !UserPaths.isPath(regions) || !Study.is(UserPaths.find(regions))) {
+            return config.worlds();
+        }
+        List<World> layouts = Study.layouts(UserPaths.find(regions), file.get().file());
+        return layouts.isEmpty() ? config.worlds() : layouts;
     }
 
     private static Optional<ConfigurationFile> configuration(List<Path> files) {

@@ -177,7 +177,7 @@ record ClusterChoice(World world, Timeouts timeouts, String protection, String b
         return new World(world.name() + "-first-" + nodes, world.title() + " (the first " + nodes + " nodes)",
                 world.nodes().subList(0, nodes), world.clients(), world.oneWay(), world.jitterShare(), world.drift(),
                 world.episodes(), world.sources(), world.roles().subList(0, nodes), world.loss(),
-                world.packets(), world.exposure(), world.spare());
+                world.packets(), world.exposure(), world.spare(), world.processes());
     }
 
     Cell cell() {

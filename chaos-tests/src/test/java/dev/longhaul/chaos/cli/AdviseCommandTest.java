@@ -66,6 +66,23 @@ class AdviseCommandTest {
         return new ObjectMapper().readTree(written.resolve("advice.json").toFile());
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {"{patroni: [a, a, b], etcd: [a, b, c]} | []",
+            "{patroni: [a, b], etcd: [a, b, b]} | [\"b\"]", "{patroni: [c], etcd: [a, b, c]} | [\"c\"]"})
+    void aStudysCandidateSaysWhereTheProcessesOfItsFileRun(String sites, String critical) throws IOException {
+        Path study = Files.writeString(directory.resolve("study.yaml"), """
+                topology: {nodes: [a, b, c], roundTrips: {a: {b: 4, c: 12}, b: {c: 12}}}
+                candidates:
+                  Raft: stretched
+                  Ours: {system: two-region-database, config: patroni.yml, sites: %s}
+                """.formatted(sites));
+
+        JsonNode advice = advise("patroni.yml", "loop_wait: 10", "-Dregions=" + study);
+
+        assertThat(advice.get("topologies")).hasSize(1);
+        assertThat(advice.at("/topologies/0/critical_sites")).hasToString(critical);
+    }
+
     @Test
     void arithmeticNeedsOnlyOneExample() throws IOException {
         JsonNode advice = advise("patroni.yml", "loop_wait: 10\nttl: 30\nretry_timeout: 30");

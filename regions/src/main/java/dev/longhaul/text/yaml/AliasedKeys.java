@@ -13,7 +13,8 @@ import java.util.Map;
  */
 record AliasedKeys(Yaml.Mapping mapping, Map<String, String> spellings) {
     /** @throws ProfileException if the mapping has one key under two names */
-    static AliasedKeys resolve(String file, String prefix, Yaml.Mapping written, List<String> known) {
+    static AliasedKeys resolve(String file, String prefix, Yaml.Mapping written, List<String> known,
+            boolean anySpelling) {
         Map<String, Yaml> fields = new LinkedHashMap<>();
         Map<String, Yaml.Place> places = new LinkedHashMap<>();
         Map<String, String> spellings = new HashMap<>();
@@ -21,6 +22,9 @@ record AliasedKeys(Yaml.Mapping mapping, Map<String, String> spellings) {
             String key = known.isEmpty() || known.contains(spelling)
                     ? spelling
                     : Aliases.WORDS.resolve(spelling, known);
+            if (anySpelling && !known.contains(key)) {
+                key = Aliases.spelled(key, known).orElse(key);
+            }
             String earlier = spellings.put(key, spelling);
             if (earlier != null) {
                 throw new ProfileException(file, written.keyPlaces().get(spelling), prefix + spelling + ": '"

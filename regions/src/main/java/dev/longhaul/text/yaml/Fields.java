@@ -28,8 +28,10 @@ public final class Fields {
     private final String path;
     private final Yaml.Mapping mapping;
     private final AliasedKeys keys;
+    private final boolean anySpelling;
 
-    private Fields(String file, String path, AliasedKeys keys) {
+    private Fields(String file, String path, AliasedKeys keys, boolean anySpelling) {
+        this.anySpelling = anySpelling;
         this.file = file;
         this.path = path;
         this.mapping = keys.mapping();
@@ -43,20 +45,43 @@ public final class Fields {
      * @param known the keys it may have; none given means any
      */
     public static Fields of(String file, String path, Yaml value, List<String> known) {
+        return of(file, path, value, known, false);
+    }
+
+    /** Like {@link #of}, but case, spaces, {@code -} and {@code _} do not matter in known keys, at any depth. */
+    public static Fields inAnySpelling(String file, String path, Yaml value, List<String> known) {
+        return of(file, path, value, known, true);
+    }
+
+    private static Fields of(String file, String path, Yaml value, List<String> known, boolean anySpelling) {
         if (!(value instanceof Yaml.Mapping mapping)) {
             throw new ProfileException(file, value.place(), (path.isEmpty() ? "the document" : path)
                     + ": expected keys and values"
                     + (known.isEmpty() ? ", such as {name: 12.5}" : ". Valid keys: " + String.join(", ", known)));
         }
-        AliasedKeys keys = AliasedKeys.resolve(file, prefix(path), mapping, known);
+        AliasedKeys keys = AliasedKeys.resolve(file, prefix(path), mapping, known, anySpelling);
         for (String key : keys.mapping().fields().keySet()) {
             if (!known.isEmpty() && !known.contains(key)) {
+                refuseSplitNumber(file, path, mapping, key);
                 throw new ProfileException(file, mapping.keyPlaces().get(key), prefix(path) + key + ": unknown key"
                         + comma(key)
                         + Nearest.hint(key, known) + " (valid keys: " + String.join(", ", known) + ")");
             }
         }
-        return new Fields(file, path, keys);
+        return new Fields(file, path, keys, anySpelling);
+    }
+
+    /** In {@code {loss: 0,5%}}, YAML takes {@code 5%} for a further key. */
+    private static void refuseSplitNumber(String file, String path, Yaml.Mapping mapping, String key) {
+        List<String> keys = List.copyOf(mapping.fields().keySet());
+        int index = keys.indexOf(key);
+        boolean hasNoValue = mapping.fields().get(key) instanceof Yaml.Scalar own && own.text().isEmpty();
+        if (index > 0 && hasNoValue && key.matches("\\d+\\D.*")
+                && mapping.fields().get(keys.get(index - 1)) instanceof Yaml.Scalar start) {
+            throw new ProfileException(file, start.place(), prefix(path) + keys.get(index - 1) + ": the comma in '"
+                    + start.text() + "," + key + "' ends the value. Use a decimal point and no thousands separator,"
+                    + " as in 0.5 or 1000.");
+        }
     }
 
     /** Between braces a decimal comma parts a number into a value and a key. */
@@ -92,7 +117,7 @@ public final class Fields {
 
     /** The fields of a mapping; none known means any. */
     public Fields fields(String key, String... known) {
-        return of(file, prefix(path) + key, value(key), List.of(known));
+        return of(file, prefix(path) + key, value(key), List.of(known), anySpelling);
     }
 
     /** The mappings in the list under a key; errors call the first {@code key[1]}. */
@@ -103,7 +128,7 @@ public final class Fields {
         }
         List<Fields> entries = new ArrayList<>();
         for (Yaml item : list.items()) {
-            entries.add(of(file, prefix(path) + key + "[" + (entries.size() + 1) + "]", item, known));
+            entries.add(of(file, prefix(path) + key + "[" + (entries.size() + 1) + "]", item, known, anySpelling));
         }
         return List.copyOf(entries);
     }

@@ -37,6 +37,9 @@ public enum Aliases {
             simulation simulated
             non-voters nonVoters
             learners nonVoters
+            rtt roundTrips
+            product system
+            deployment system
             far-replica far-copy
             openbao-far-replica openbao-far-copy
             """);
@@ -82,7 +85,8 @@ public enum Aliases {
                 table.keySet().stream().filter(alias -> !resolve(alias, valid).equals(alias))).toList();
     }
 
-    private static Optional<String> spelled(String word, Collection<String> candidates) {
+    /** The candidate that equals the word but for case, spaces, {@code -} and {@code _}. */
+    public static Optional<String> spelled(String word, Collection<String> candidates) {
         String wanted = letters(word);
         return candidates.stream().filter(candidate -> letters(candidate).equals(wanted)).findFirst();
     }

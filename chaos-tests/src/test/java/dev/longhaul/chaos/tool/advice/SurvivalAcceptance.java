@@ -11,6 +11,8 @@ import dev.longhaul.chaos.cluster.SharedBackend;
 import dev.longhaul.chaos.fault.Effect;
 import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.fault.Target;
+import dev.longhaul.chaos.input.layout.Failure;
+import dev.longhaul.chaos.input.layout.Layout;
 import dev.longhaul.chaos.product.descriptor.SystemFiles;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.tool.advice.Survival.Latency;

@@ -23,6 +23,15 @@ public final class Choices {
                 .orElseThrow(() -> new BadChoice(property, word, unknown(word, right)));
     }
 
+    /** Like {@link #oneOf}, but empty if there is none. */
+    static Optional<String> find(String word, List<String> right) {
+        if (right.contains(word)) {
+            return Optional.of(word);
+        }
+        String meant = plain(Aliases.WORDS.resolve(word, right));
+        return right.stream().filter(choice -> plain(choice).equals(meant)).findFirst();
+    }
+
     /** The error for a value that is not valid, with a suggestion if one is close. */
     public static String unknown(String word, List<String> right) {
         String hint = Nearest.hint(word, right);

@@ -1,8 +1,10 @@
 package dev.longhaul.chaos.input;
 
+import dev.longhaul.chaos.input.layout.SitePlan;
 import dev.longhaul.chaos.product.cluster.DescribedSystem;
 import dev.longhaul.chaos.product.descriptor.ProjectFiles;
 import dev.longhaul.chaos.product.descriptor.SysctlForms;
+import dev.longhaul.regions.ProcessSites;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.Timeouts;
 import dev.longhaul.text.UserPaths;
@@ -17,9 +19,10 @@ import java.util.stream.Stream;
 /** What {@code -Ddeployments} takes: files that say which system, with which settings, in which regions; explained in {@code docs/guides/compare-systems.md}. */
 final class OptionChoices {
     static final String PROPERTY = "deployments";
+    static final String SYSTEM = "system";
     private static final String ALL = "all";
-    private static final List<String> KEYS = List.of("title", "system", "timeouts", "nodes", SysctlForms.KEY);
-    private static final int MOST_NODES = 100;
+    private static final List<String> KEYS = List.of("title", SYSTEM, ProcessChoices.VERSION, "timeouts",
+            ProcessSites.KEY, ProcessSites.NODES, SysctlForms.KEY);
 
     private OptionChoices() {
     }
@@ -50,7 +53,7 @@ final class OptionChoices {
 
     /** A descriptor and the file of a Compose project or chart have no key {@code system}. */
     static boolean isDeployment(Path file) {
-        return Yaml.read(file) instanceof Yaml.Mapping document && document.fields().containsKey("system");
+        return Yaml.read(file) instanceof Yaml.Mapping document && document.fields().containsKey(SYSTEM);
     }
 
     static SystemChoice own(Path file) {
@@ -65,36 +68,45 @@ final class OptionChoices {
 
     private static SystemChoice read(String file, String name, Yaml document, Optional<Path> folder) {
         Fields fields = Fields.of(file, "", document, KEYS);
-        return read(fields, fields.text("system"), "", name, fields.text("title"), folder);
+        return withKeys(base(fields, fields.text(SYSTEM), folder).called(name, fields.text("title")), fields);
     }
 
-    /** @param timeouts replaces the key of that name, unless it is empty */
-    static SystemChoice read(Fields fields, String wanted, String timeouts, String name, String title,
-            Optional<Path> folder) {
-        if (wanted.equals(Cell.OWN)) {
-            throw fields.error("system", "a deployment cannot use the built-in node. To place built-in"
+    /**
+     * Returns what the key {@code system} names: a product, a shipped deployment or a descriptor file.
+     *
+     * @param fields where the word stands
+     */
+    static SystemChoice base(Fields fields, String word, Optional<Path> folder) {
+        if (word.equalsIgnoreCase(Cell.OWN)) {
+            throw fields.error(SYSTEM, "a deployment cannot use the built-in node. To place built-in"
                     + " nodes, define a topology and pass it with -Dregions.");
         }
-        DescribedSystem system = DescribedSystem
-                .load(UserPaths.isPath(wanted)
-                        ? ProfileException.told(() -> UserPaths.find(wanted, folder)).toString()
-                        : wanted)
-                .called(name, title).withSysctls(SysctlForms.read(fields));
+        Optional<String> product = Choices.find(word, SystemChoices.allNames());
+        if (product.isEmpty() && Choices.find(word, names()).isPresent()) {
+            return ofProject(word);
+        }
+        DescribedSystem system = DescribedSystem.load(UserPaths.isPath(word)
+                ? ProfileException.told(() -> UserPaths.find(word, folder)).toString()
+                : product.orElse(word));
+        return new SystemChoice(Optional.of(system), List.of(SystemChoices.setting(system, SystemChoices.SHIPPED)),
+                Optional.of(SitePlan.NONE));
+    }
+
+    /** Returns a product or a deployment as the keys of a deployment or a candidate change it. */
+    static SystemChoice withKeys(SystemChoice base, Fields fields) {
+        DescribedSystem system = ProcessChoices.withVersions(fields, base.described().orElseThrow())
+                .withSysctls(SysctlForms.read(fields));
         if (system.isBuiltIn() && fields.has(SysctlForms.KEY)) {
             throw fields.error(SysctlForms.KEY, SysctlForms.NOT_BUILT_IN);
         }
-        if (system.descriptor().packaging().placesNodes() && fields.has("nodes")) {
-            throw fields.error("nodes", "the key 'regions' in " + wanted + " places the services. Remove 'nodes'.");
-        }
-        return new SystemChoice(Optional.of(system),
-                List.of(timeouts.isEmpty() ? setting(system, fields) : SystemChoices.setting(system, timeouts)),
-                Optional.of(fields.has("nodes") ? fields.texts("nodes", 1, MOST_NODES) : List.of()));
+        List<Timeouts> timeouts = fields.has("timeouts") ? List.of(setting(system, fields)) : base.timeouts();
+        SitePlan sites = base.option().orElseThrow().with(ProcessChoices.sites(fields, system.descriptor()));
+        return new SystemChoice(Optional.of(system), timeouts, Optional.of(sites));
     }
 
     private static Timeouts setting(DescribedSystem system, Fields fields) {
         try {
-            return SystemChoices.setting(system,
-                    fields.has("timeouts") ? fields.text("timeouts") : SystemChoices.SHIPPED);
+            return SystemChoices.setting(system, fields.text("timeouts"));
         } catch (BadChoice wrong) {
             throw fields.error("timeouts", "'" + wrong.value() + "': " + wrong.cure());
         }

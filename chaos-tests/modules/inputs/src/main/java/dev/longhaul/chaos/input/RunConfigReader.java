@@ -320,6 +320,7 @@ final class RunConfigReader {
         values.validate();
         Differences.report(values, systems, schedules);
         if (!values.isIn(Mode.EXISTING_CLUSTER)) {
+            ProcessChoices.checkTopologies(systems, worlds);
             Quorums.warnings(systems, worlds).forEach(Warnings::add);
         }
         schedules = schedules.stream().map(choice -> Differences.checkable(choice, systems)).toList();

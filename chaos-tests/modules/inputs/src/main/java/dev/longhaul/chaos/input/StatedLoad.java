@@ -2,14 +2,18 @@ package dev.longhaul.chaos.input;
 
 import dev.longhaul.chaos.workload.Mix;
 import dev.longhaul.text.yaml.Fields;
+import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The requests per second that the user's applications send, from all sites together. */
 record StatedLoad(double reads, double writes, double logins, Fields file, String key) {
-    private static final Pattern RATE = Pattern.compile("(\\d+(?:\\.\\d{1,2})?) ?/ ?(s|min|h)");
-    private static final Map<String, Integer> SECONDS = Map.of("s", 1, "min", 60, "h", 3600);
+    /** Three decimals, as in 1.000/s, could be thousands. */
+    private static final Pattern RATE = Pattern.compile("(0\\.\\d+|\\d+(?:\\.\\d{1,2})?) ?"
+            + "(?:r|reqs?|requests?|ops?|reads?|writes?|logins?)? ?(?:/|per) ?"
+            + "(s|sec|second|min|minute|h|hr|hour|d|day)");
+    private static final Map<Character, Integer> SECONDS = Map.of('s', 1, 'm', 60, 'h', 3600, 'd', 86_400);
     /** Trials wait for each site's writes, so fewer than this many a second would only prolong them. */
     private static final double MIN_WRITES_PER_SITE = 0.5;
 
@@ -26,12 +30,16 @@ record StatedLoad(double reads, double writes, double logins, Fields file, Strin
         if (!load.has(key)) {
             return 0;
         }
-        Matcher rate = RATE.matcher(load.text(key).strip());
+        String text = load.text(key).toLowerCase(Locale.ROOT);
+        if (text.equals("0")) {
+            return 0;
+        }
+        Matcher rate = RATE.matcher(text.replaceFirst("[rqt]ps$", "/s").replaceFirst("rpm$", "/min"));
         if (!rate.matches()) {
             throw load.error(key, "'" + load.text(key) + "' is not a rate. Write 40/s, 0.5/s or 100/min, without"
                     + " thousands separators.");
         }
-        return Double.parseDouble(rate.group(1)) / SECONDS.get(rate.group(2));
+        return Double.parseDouble(rate.group(1)) / SECONDS.get(rate.group(2).charAt(0));
     }
 
     /** Returns the requests per second of each site, when that many share the load. */

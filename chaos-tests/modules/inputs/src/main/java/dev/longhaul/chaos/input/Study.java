@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.input;
 
+import dev.longhaul.chaos.product.descriptor.ConfigurationFile;
 import dev.longhaul.chaos.product.descriptor.ProjectFiles;
 import dev.longhaul.regions.InlineTopology;
 import dev.longhaul.regions.World;
@@ -17,7 +18,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.text.Normalizer;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -35,13 +39,23 @@ public final class Study {
 
     private Study(Path file) {
         this.file = file;
-        fields = Fields.of(file.toString(), "", Yaml.read(file), KEYS);
+        Yaml document = Yaml.read(file);
+        LoadBalancers.refuseKeys(Fields.of(file.toString(), "", document, List.of()));
+        fields = Fields.inAnySpelling(file.toString(), "", document, KEYS);
     }
 
-    /** Returns whether a file is meant as a study, even if it misspells {@code candidates}. */
+    /** Returns whether a file is meant as a study, even if it misspells or lacks {@code candidates}. */
     public static boolean is(Path file) {
-        return Files.isRegularFile(file) && Yaml.read(file) instanceof Yaml.Mapping document
-                && document.fields().keySet().stream().anyMatch(key -> Nearest.distance(key, CANDIDATES) <= 2);
+        if (!Files.isRegularFile(file) || !(Yaml.read(file) instanceof Yaml.Mapping document)) {
+            return false;
+        }
+        List<String> keys = document.fields().keySet().stream().map(Choices::plain).toList();
+        if (keys.stream().anyMatch(key -> Nearest.distance(key, CANDIDATES) <= 2)) {
+            return true;
+        }
+        // A scenario has a topology too, but never without its faults.
+        return keys.contains(TOPOLOGY) && !keys.contains("schedule")
+                && !Collections.disjoint(keys, List.of("load", OBJECTIVES, "budget"));
     }
 
     static Study read(Path file) {
@@ -117,8 +131,8 @@ public final class Study {
     World topology() {
         String title = fields.has("title") ? fields.text("title") : ProjectFiles.stem(file);
         if (!fields.has(TOPOLOGY)) {
-            throw fields.error(TOPOLOGY, "required key is missing. Name one of 'longhaul topologies', or list your"
-                    + " sites as 'longhaul init --study' shows.");
+            throw missing(TOPOLOGY, "Name one of 'longhaul topologies', or list your sites as 'longhaul init --study'"
+                    + " shows.");
         }
         if (fields.value(TOPOLOGY) instanceof Yaml.Mapping keys) {
             return InlineTopology.read(file, TOPOLOGY, keys, "sites", title);
@@ -130,6 +144,21 @@ public final class Study {
         } catch (ProfileException wrong) {
             throw fields.error(TOPOLOGY, wrong.getMessage());
         }
+    }
+
+    /** Returns the layouts of the candidates that have this file as their {@code config}, for {@code advise}. */
+    public static List<World> layouts(Path study, Path configuration) throws IOException {
+        Study read = read(study);
+        read.checkPlacement();
+        World topology = read.topology();
+        List<World> layouts = new ArrayList<>();
+        for (Candidate candidate : read.candidates()) {
+            Optional<Path> own = candidate.configuration().map(ConfigurationFile::file);
+            if (own.isPresent() && Files.isSameFile(own.get(), configuration)) {
+                layouts.add(candidate.layout(topology));
+            }
+        }
+        return layouts.stream().distinct().toList();
     }
 
     Optional<StatedLoad> load() {
@@ -148,11 +177,36 @@ public final class Study {
         return candidates;
     }
 
+    private ProfileException missing(String key, String fix) {
+        return new ProfileException(file.toString(), Yaml.START, key + ": required key is missing. " + fix);
+    }
+
     private Fields entries() {
-        if (!(fields.value(CANDIDATES) instanceof Yaml.Mapping named) || named.fields().isEmpty()) {
+        if (!fields.has(CANDIDATES)) {
+            throw missing(CANDIDATES, "List what to compare, as in 'candidates: {OpenBao on Raft: stretched}'.");
+        }
+        Yaml written = fields.value(CANDIDATES);
+        if (written instanceof Yaml.Sequence list && list.items().stream().allMatch(Yaml.Scalar.class::isInstance)) {
+            written = named(list);
+        }
+        if (!(written instanceof Yaml.Mapping named) || named.fields().isEmpty()) {
             throw fields.error(CANDIDATES, "give each candidate a name, as in 'OpenBao on Raft: stretched'.");
         }
-        return fields.fields(CANDIDATES, named.fields().keySet().toArray(String[]::new));
+        return Fields.inAnySpelling(file.toString(), CANDIDATES, named, List.of());
+    }
+
+    /** In a list such as {@code [OpenBao, Vault]}, each word is also its candidate's name. */
+    private Yaml.Mapping named(Yaml.Sequence words) {
+        Map<String, Yaml> entries = new LinkedHashMap<>();
+        Map<String, Yaml.Place> places = new LinkedHashMap<>();
+        for (Yaml word : words.items()) {
+            String title = fields.text(CANDIDATES, word);
+            if (entries.put(title, word) != null) {
+                throw fields.error(CANDIDATES, word.place(), "'" + title + "' is listed twice. Keep only one.");
+            }
+            places.put(title, word.place());
+        }
+        return new Yaml.Mapping(entries, places, words.place());
     }
 
     /** Files and containers need a short name of plain letters, which no other system has. */

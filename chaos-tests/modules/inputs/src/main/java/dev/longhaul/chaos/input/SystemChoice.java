@@ -1,6 +1,7 @@
 package dev.longhaul.chaos.input;
 
 import dev.longhaul.chaos.fault.FaultKind;
+import dev.longhaul.chaos.input.layout.SitePlan;
 import dev.longhaul.chaos.input.schedule.Placement;
 import dev.longhaul.chaos.input.schedule.Schedule;
 import dev.longhaul.chaos.input.schedule.ScheduleChoice;
@@ -16,6 +17,7 @@ import dev.longhaul.chaos.workload.Mix.Share;
 import dev.longhaul.raft.ElectionTimer;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.CompanionRecord;
 import dev.longhaul.results.record.FaultNature;
 import dev.longhaul.results.record.FillRecord;
 import dev.longhaul.results.record.FollowerTimer;
@@ -33,35 +35,34 @@ import java.util.stream.Stream;
  *
  * @param described what stands in the nodes' place; empty: Longhaul's own node
  * @param timeouts in the order given; of another system as it can have them
- * @param option of {@code -Ddeployments}: regions of its nodes, none: as the world has them; empty: it was chosen by itself
+ * @param option of {@code -Ddeployments}: where its processes run; empty: it was chosen by itself
  * @param timer of Longhaul's own node
  * @param timersOnly whether the built-in node runs in place of the described product, with that product's timers
  * @param fill the data to load before the trials
  */
 public record SystemChoice(Optional<DescribedSystem> described, List<Timeouts> timeouts,
-        Optional<List<String>> option, ElectionTimer timer, boolean timersOnly, Optional<FillRecord> fill) {
+        Optional<SitePlan> option, ElectionTimer timer, boolean timersOnly, Optional<FillRecord> fill) {
     /** What Longhaul's own node does without any setting. */
     public static final Timeouts OWN_SHIPPED = new Timeouts(800_000_000, 1_200_000_000, 400_000_000);
 
     public SystemChoice {
         timeouts = List.copyOf(timeouts);
-        option = option.map(List::copyOf);
     }
 
     /** A system that starts empty. */
-    public SystemChoice(Optional<DescribedSystem> described, List<Timeouts> timeouts, Optional<List<String>> option,
+    public SystemChoice(Optional<DescribedSystem> described, List<Timeouts> timeouts, Optional<SitePlan> option,
             ElectionTimer timer, boolean timersOnly) {
         this(described, timeouts, option, timer, timersOnly, Optional.empty());
     }
 
     /** The system itself runs. */
-    public SystemChoice(Optional<DescribedSystem> described, List<Timeouts> timeouts, Optional<List<String>> option,
+    public SystemChoice(Optional<DescribedSystem> described, List<Timeouts> timeouts, Optional<SitePlan> option,
             ElectionTimer timer) {
         this(described, timeouts, option, timer, false);
     }
 
     /** Longhaul's own node has the timers of Raft's paper. */
-    public SystemChoice(Optional<DescribedSystem> described, List<Timeouts> timeouts, Optional<List<String>> option) {
+    public SystemChoice(Optional<DescribedSystem> described, List<Timeouts> timeouts, Optional<SitePlan> option) {
         this(described, timeouts, option, ElectionTimer.RESET);
     }
 
@@ -76,16 +77,20 @@ public record SystemChoice(Optional<DescribedSystem> described, List<Timeouts> t
      * @throws BadChoice if that has no region for one of its processes, or has a role that the system lacks
      */
     public World place(World world) {
-        List<String> nodes = option.orElse(List.of());
-        if ((!nodes.isEmpty() || packaging().placesNodes()) && world.hasRoles()) {
+        if (described.isEmpty()) {
+            return world;
+        }
+        if (packaging().placesNodes() && world.hasRoles()) {
             throw new BadChoice(OptionChoices.PROPERTY, name(), "this deployment places its own nodes, so the"
                     + " non-voters and witnesses of topology " + world.name() + " would not apply. Remove the roles"
-                    + " from the topology, or use -Dsystems or a deployment without 'nodes'.");
+                    + " from the topology.");
         }
         try {
-            World place = nodes.isEmpty() ? packaging().place(name(), world) : world.placed(name(), nodes);
-            described.ifPresent(system -> system.requireRoles(place));
-            described.ifPresent(system -> system.beside(place));
+            World place = packaging().placesNodes()
+                    ? packaging().place(name(), world)
+                    : option.orElse(SitePlan.NONE).place(described.get().descriptor(), name(), world);
+            described.get().requireRoles(place);
+            described.get().beside(place);
             return place;
         } catch (IllegalArgumentException nowhere) {
             throw new BadChoice(option.isPresent() ? OptionChoices.PROPERTY : SystemChoices.PROPERTY, name(),
@@ -106,6 +111,21 @@ public record SystemChoice(Optional<DescribedSystem> described, List<Timeouts> t
     public List<ServiceInstance> instances(World placed) {
         return running().map(system -> system.instances(placed))
                 .orElseGet(() -> ServiceInstance.of(placed.nodes(), List.of(), List.of()));
+    }
+
+    /** Returns its supporting processes in each topology, as a run stores them. */
+    public List<CompanionRecord> companions(List<World> topologies) {
+        if (running().isEmpty()) {
+            return List.of();
+        }
+        DescribedSystem system = running().get();
+        List<CompanionRecord> all = new ArrayList<>();
+        for (World topology : topologies) {
+            World placed = place(topology);
+            system.beside(placed).forEach(one -> all.add(new CompanionRecord(placed.name(), one.kind(), one.region(),
+                    system.descriptor().kind(one.kind()).version())));
+        }
+        return all;
     }
 
     /** The services of a Compose project, by node id; empty for any other system. */

@@ -1,9 +1,12 @@
 package dev.longhaul.chaos.runner;
 
 import dev.longhaul.chaos.cluster.Backend;
+import dev.longhaul.chaos.input.Quorums;
 import dev.longhaul.chaos.input.RunConfig;
 import dev.longhaul.chaos.input.Settings;
 import dev.longhaul.chaos.input.Traits;
+import dev.longhaul.chaos.input.layout.Layout;
+import dev.longhaul.chaos.input.layout.SiteLosses;
 import dev.longhaul.chaos.plan.Plan;
 import dev.longhaul.chaos.plan.Retest;
 import dev.longhaul.chaos.product.cluster.DescribedSystem;
@@ -80,9 +83,11 @@ public record PlanText(RunConfig config) {
         boolean stopped = start.scheduler().race().hasStopped(configuration);
         boolean named = config.find(Settings.STUDY).isPresent() && cell.system().option().isPresent();
         List<String> lines = new ArrayList<>();
-        lines.add(named ? cell.system().described().orElseThrow().descriptor().title() : cell.cell().label());
+        lines.add(named ? title(cell.system().described().orElseThrow().descriptor()) : cell.cell().label());
         if (!cell.system().isBuiltIn()) {
             lines.addAll(processes(cell.system().instances(topology)));
+            Quorums.siteLosses(cell.system(), topology, cell.cell().timeouts())
+                    .ifPresent(losses -> lines.addAll(siteLosses(losses)));
         }
         start.trials(configuration)
                 .forEach((kind, n) -> lines.add(String.format(Locale.ROOT, "%5d  %s", n, name(kind, cell))));
@@ -100,6 +105,11 @@ public record PlanText(RunConfig config) {
         return lines;
     }
 
+    private static String title(SystemDescriptor system) {
+        boolean hasVersion = !system.packaging().placesNodes();
+        return system.title() + (hasVersion ? " (" + system.nodes().name() + " " + system.version() + ")" : "");
+    }
+
     /** Returns a line for each site, such as "in dc1: 2 nodes, etcd". */
     private static List<String> processes(List<ServiceInstance> all) {
         Map<String, Map<String, Integer>> bySite = new LinkedHashMap<>();
@@ -110,6 +120,30 @@ public record PlanText(RunConfig config) {
         bySite.forEach((site, kinds) -> lines.add("       in " + site + ": " + kinds.entrySet().stream()
                 .map(kind -> counted(kind.getKey(), kind.getValue())).collect(Collectors.joining(", "))));
         return lines;
+    }
+
+    private static List<String> siteLosses(SiteLosses losses) {
+        List<String> lines = new ArrayList<>();
+        losses.fatal().forEach(loss -> lines.add(fatal(loss)));
+        if (losses.manual()) {
+            lines.add("a failover to another site needs an operator");
+        } else if (losses.fatal().isEmpty() && losses.hasQuorum()) {
+            lines.add("keeps a quorum after the loss of any one site");
+        }
+        return lines.stream().map(line -> "       " + line).toList();
+    }
+
+    private static String fatal(SiteLosses.Loss loss) {
+        Layout layout = loss.layout();
+        String site = loss.site();
+        return switch (loss.why()) {
+            case NO_PROCESS_LEFT -> "cannot survive the loss of " + site + ": no other site has " + loss.kind();
+            case NO_QUORUM -> "cannot survive the loss of " + site + ": " + loss.kind() + " keeps "
+                    + (layout.votes() - layout.votes(site)) + " of " + TrialWords.count(layout.votes(), "vote")
+                    + ", and needs " + layout.quorum();
+            case NO_SYNCHRONOUS_STANDBY -> "may not survive the loss of " + site + ": it can hold the primary and"
+                    + " every synchronous standby. Set synchronous_node_count to " + layout.votes(site);
+        };
     }
 
     private static String counted(String kind, int count) {

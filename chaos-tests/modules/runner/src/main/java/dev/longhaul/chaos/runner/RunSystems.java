@@ -32,7 +32,6 @@ import dev.longhaul.raft.ElectionTimer;
 import dev.longhaul.raft.ReadKind;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.Cell;
-import dev.longhaul.results.record.CompanionRecord;
 import dev.longhaul.results.record.EarlierVariant;
 import dev.longhaul.results.record.FillRecord;
 import dev.longhaul.results.record.FollowerTimer;
@@ -98,7 +97,7 @@ public final class RunSystems {
             } else {
                 system.described().ifPresentOrElse(other -> described(other, system.timeouts()), this::own);
                 SystemRecord placed = records.remove(records.size() - 1)
-                        .withCompanions(companions(system, config.worlds())).withRoles(roles(system));
+                        .withCompanions(system.companions(config.worlds())).withRoles(roles(system));
                 records.add(system.roles().isEmpty() ? placed : placed.withLinkFaults());
             }
             system.fill().ifPresent(fill -> filled(system, fill, config.worlds()));
@@ -121,13 +120,6 @@ public final class RunSystems {
             }
         }
         return system.roles().stream().map(role -> role.storingIfAnyOf(stores)).toList();
-    }
-
-    static List<CompanionRecord> companions(SystemChoice system, List<World> worlds) {
-        return system.described().stream().flatMap(product -> worlds.stream().map(system::place)
-                .flatMap(world -> product.beside(world).stream()
-                        .map(one -> new CompanionRecord(world.name(), one.kind(), one.region()))))
-                .toList();
     }
 
     private static void pull(RunConfig config, Action step, String image) {
@@ -220,7 +212,7 @@ public final class RunSystems {
     private Optional<Image> image(SystemDescriptor system, ProcessKind kind) {
         String cure = kind.build()
                 .map(name -> "build one with chaos-tests/images/build " + name + " in a source checkout")
-                .orElse("pull the image from a registry")
+                .orElse("pull or build the image")
                 + ", or list a local image under 'images' in "
                 + (system.packaging().services().isEmpty() ? "the descriptor" : system.file());
         try {

@@ -58,7 +58,7 @@ class RecordedNetworkTest {
     }
 
     private static SystemRecord record(SystemChoice system, RunConfig config) {
-        List<CompanionRecord> companions = RunSystems.companions(system, config.worlds());
+        List<CompanionRecord> companions = system.companions(config.worlds());
         return new SystemRecord(system.name(), system.name(), "1", "MIT", IMAGES, "", system.middle(), false,
                 FollowerTimer.RESET, Map.of(), false).withCompanions(companions);
     }

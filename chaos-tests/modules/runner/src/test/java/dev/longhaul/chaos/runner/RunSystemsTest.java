@@ -81,7 +81,7 @@ class RunSystemsTest {
     void theRecordSaysWhereADatabaseRuns() {
         RunConfig config = new RunProperties(Map.of("systems", "etcd,openbao-postgres", "regions", "us-eu-ap")).run(1);
 
-        assertEquals(List.of(List.of(), List.of(new CompanionRecord("us-eu-ap", "postgres", "us-east-1"))),
+        assertEquals(List.of(List.of(), List.of(new CompanionRecord("us-eu-ap", "postgres", "us-east-1", "15"))),
                 new RunSystems(config, BACKEND).records().stream().map(SystemRecord::companions).toList());
     }
 
@@ -114,7 +114,7 @@ class RunSystemsTest {
 
         assertTrue(
                 RunInputs.difference(fewer, header("two-region-database", true, UnaryOperator.identity())).orElseThrow()
-                        .startsWith("the number of supporting processes"));
+                        .startsWith("the supporting processes"));
     }
 
     @Test

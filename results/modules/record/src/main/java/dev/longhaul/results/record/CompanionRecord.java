@@ -1,5 +1,6 @@
 package dev.longhaul.results.record;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -7,8 +8,15 @@ import java.util.stream.Stream;
  * A process beside a system's nodes, such as a database.
  *
  * @param world the name of the topology in which it has this place
+ * @param version the one in its image's tag; empty if the tag has none, and in older runs
  */
-public record CompanionRecord(String world, String name, String region) {
+public record CompanionRecord(String world, String name, String region,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) String version) {
+    /** A process of unknown version. */
+    public CompanionRecord(String world, String name, String region) {
+        this(world, name, region, "");
+    }
+
     /** Returns the companions of a system in one topology. */
     public static List<CompanionRecord> of(SystemRecord system, RunHeader.WorldRecord topology) {
         return system.companions().isEmpty()

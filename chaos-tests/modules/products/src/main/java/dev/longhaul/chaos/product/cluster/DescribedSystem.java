@@ -49,7 +49,10 @@ public record DescribedSystem(SystemDescriptor descriptor, List<String> images) 
      * @throws dev.longhaul.text.yaml.ProfileException if there is none, or it is wrong
      */
     public static DescribedSystem load(String nameOrPath) {
-        SystemDescriptor descriptor = SystemFiles.load(nameOrPath);
+        return of(SystemFiles.load(nameOrPath));
+    }
+
+    private static DescribedSystem of(SystemDescriptor descriptor) {
         return new DescribedSystem(descriptor,
                 descriptor.processes().stream().map(kind -> kind.images().get(0)).toList());
     }
@@ -102,7 +105,8 @@ public record DescribedSystem(SystemDescriptor descriptor, List<String> images) 
         }
         for (ProcessKind kind : descriptor.processes().subList(1, descriptor.processes().size())) {
             List<String> places = places(kind, world);
-            for (int number = 0; number < kind.count().orElse(places.size()); number++) {
+            int count = world.processes().has(kind.name()) ? places.size() : kind.count().orElse(places.size());
+            for (int number = 0; number < count; number++) {
                 beside.add(new Companion(kind.name(), places.get(number % places.size()), kind.ports()));
             }
         }
@@ -117,6 +121,9 @@ public record DescribedSystem(SystemDescriptor descriptor, List<String> images) 
 
     /** An even number of members gets a tie-breaker if it is clear where that belongs. */
     private List<String> places(ProcessKind kind, World world) {
+        if (world.processes().has(kind.name())) {
+            return world.processes().sites(kind.name());
+        }
         if (!kind.regions().isEmpty()) {
             return regions(kind, world);
         }
@@ -152,6 +159,11 @@ public record DescribedSystem(SystemDescriptor descriptor, List<String> images) 
     public DescribedSystem withImage(String image) {
         return new DescribedSystem(descriptor.withImage(image),
                 Stream.concat(Stream.of(image), images.stream().skip(1)).toList());
+    }
+
+    /** See {@link SystemDescriptor#withVersion}. */
+    public DescribedSystem withVersion(String process, String release) {
+        return of(descriptor.withVersion(process, release));
     }
 
     /** Returns this system with further sysctls for all its processes. */

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -31,6 +32,9 @@ public record ProcessKind(String name, List<String> images, Optional<String> bui
         List<String> regions, List<Port> ports, List<Template> command, Map<String, Template> files,
         Map<String, Template> environment, Optional<Pattern> ready, Optional<String> user, List<String> capabilities,
         Map<String, String> sysctls, List<Template> healthy, boolean quorum, boolean storesData) {
+    /** The version at the start of an image's tag, as in {@code etcd:v3.6.17} and {@code postgres:15-bookworm}. */
+    private static final Pattern TAGGED = Pattern.compile("([^@]+:v?)(\\d+(?:\\.\\d+)*)([^/@:]*)");
+
     public ProcessKind {
         sysctls = Map.copyOf(sysctls);
     }
@@ -75,8 +79,20 @@ public record ProcessKind(String name, List<String> images, Optional<String> bui
                 capabilities, sysctls, healthy, quorum, storesData);
     }
 
-    ProcessKind withImage(String image) {
-        return new ProcessKind(name, List.of(image), Optional.empty(), count, regions, ports, command, files,
+    /** Returns the version in the tags of its images; empty if they have none. */
+    public String version() {
+        return images.stream().map(TAGGED::matcher).filter(Matcher::matches).map(tag -> tag.group(2)).findFirst()
+                .orElse("");
+    }
+
+    /** Returns the names of its images in another version. An image without a version in its tag has no such name. */
+    List<String> images(String version) {
+        return images.stream().map(TAGGED::matcher).filter(Matcher::matches)
+                .map(tag -> tag.group(1) + version + tag.group(3)).toList();
+    }
+
+    ProcessKind withImages(List<String> others) {
+        return new ProcessKind(name, others, Optional.empty(), count, regions, ports, command, files,
                 environment, ready, user, capabilities, sysctls, healthy, quorum, storesData);
     }
 }

@@ -67,9 +67,19 @@ public record SystemDescriptor(String name, String title, String version, String
 
     /** Returns this descriptor with another image for its nodes. The image's tag becomes the version. */
     public SystemDescriptor withImage(String image) {
+        return withImages(nodes(), List.of(image), image.replaceFirst(".*[:/]", ""));
+    }
+
+    /** Returns this descriptor with another release of one kind of process. */
+    public SystemDescriptor withVersion(String process, String release) {
+        ProcessKind kind = kind(process);
+        return withImages(kind, kind.images(release), kind == nodes() ? release : version);
+    }
+
+    private SystemDescriptor withImages(ProcessKind kind, List<String> images, String nodeVersion) {
         List<ProcessKind> changed = new ArrayList<>(processes);
-        changed.set(0, nodes().withImage(image));
-        return new SystemDescriptor(name, title, image.replaceFirst(".*[:/]", ""), licence, tried, changed, lists,
+        changed.set(processes.indexOf(kind), kind.withImages(images));
+        return new SystemDescriptor(name, title, nodeVersion, licence, tried, changed, lists,
                 secrets, timing, ready, setUp, roles, operations, tokens, connect, program, requirements, steps, stay,
                 spots, nodeRoles, compose, procedures, category);
     }

@@ -29,7 +29,7 @@ public final class FileKinds {
 
     /** Whether it is a Compose file, and none of Longhaul's own. */
     public static boolean isCompose(Source source) {
-        return isProject(source)
+        return isProject(source) && source.text().contains("services")
                 && !Pattern.compile("(?m)^\"?" + OWN_KEYS + "\"?[ \\t]*:").matcher(source.text()).find();
     }
 

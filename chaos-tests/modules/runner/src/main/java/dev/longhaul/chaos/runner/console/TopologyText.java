@@ -7,6 +7,7 @@ import dev.longhaul.regions.RegionPair;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.page.document.TerminalText;
 import dev.longhaul.results.page.text.PacketText;
+import dev.longhaul.results.record.ServiceInstance;
 import java.io.PrintStream;
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -38,25 +39,31 @@ public final class TopologyText {
     private final List<String> sites;
     private final List<String> lines = new ArrayList<>();
 
-    private TopologyText(World world) {
+    /** @param used further sites to show, which have neither a node nor a client in the topology itself */
+    private TopologyText(World world, List<String> used) {
         this.world = world;
-        this.sites = world.sites();
+        Stream<String> placed = world.processes().kinds().keySet().stream()
+                .flatMap(kind -> world.processes().sites(kind).stream());
+        this.sites = Stream.of(world.sites().stream(), placed, used.stream()).flatMap(some -> some).distinct().toList();
     }
 
     /** The sites, their RTTs and the sources of the figures. The text stays short however many sites there are. */
     public static List<String> lines(World world) {
-        return new TopologyText(world).text(SHORT_SITES, SHORT_SOURCE);
+        return new TopologyText(world, List.of()).text(SHORT_SITES, SHORT_SOURCE);
     }
 
     /** The same with every site and the whole text of every source. */
     public static List<String> allLines(World world) {
-        return new TopologyText(world).text(Integer.MAX_VALUE, Integer.MAX_VALUE);
+        return new TopologyText(world, List.of()).text(Integer.MAX_VALUE, Integer.MAX_VALUE);
     }
 
     /** Prints the topologies of a run that the user defined. An existing cluster has no configured RTTs. */
     public static void print(RunConfig run, PrintStream out) {
         run.worlds().stream().filter(world -> run.installation().isEmpty() && !world.builtIn()).forEach(world -> {
-            lines(world).forEach(out::println);
+            List<String> used = run.systems().stream()
+                    .flatMap(system -> system.instances(system.place(world)).stream()).map(ServiceInstance::region)
+                    .toList();
+            new TopologyText(world, used).text(SHORT_SITES, SHORT_SOURCE).forEach(out::println);
             out.println();
         });
     }
@@ -123,10 +130,14 @@ public final class TopologyText {
         }
     }
 
+    private Long delay(RegionPair pair) {
+        return world.oneWay().getOrDefault(pair, world.spare().get(pair));
+    }
+
     /** A pair that no link joins, such as two sites with only clients, has a dash. */
     private String cell(String from, String to) {
         RegionPair pair = new RegionPair(from, to);
-        Long there = world.oneWay().get(pair);
+        Long there = delay(pair);
         if (there == null) {
             return "-";
         }
@@ -150,7 +161,7 @@ public final class TopologyText {
     }
 
     private long roundTrip(RegionPair pair) {
-        return world.oneWay().get(pair) + world.oneWay().get(back(pair));
+        return delay(pair) + delay(back(pair));
     }
 
     /** The extremes are where a wrong figure shows among the sites that the table leaves out. */

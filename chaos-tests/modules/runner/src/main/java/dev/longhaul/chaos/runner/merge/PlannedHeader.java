@@ -26,9 +26,14 @@ final class PlannedHeader {
         List<PlannedCell> cells = plan.cells().stream()
                 .map(one -> new PlannedCell(one.cell(), one.trials(), List.of())).toList();
         return new RunHeader(RunHeader.FORMAT, "", "", config.command(), config.seed(), "", "", Map.of(), worlds,
-                systems.isEmpty() ? config.systems().stream().map(PlannedHeader::record).toList() : systems, cells,
+                systems.isEmpty() ? records(config) : systems, cells,
                 config.objectives(), Map.of(), Map.of(), "running", -1, 0, 0, List.of(), List.of(),
                 BackendDescription.implied("", Map.of()), config.settings(), RunInputs.digests(config, plan));
+    }
+
+    private static List<SystemRecord> records(RunConfig config) {
+        return config.systems().stream()
+                .map(system -> record(system).withCompanions(system.companions(config.worlds()))).toList();
     }
 
     private static SystemRecord record(SystemChoice system) {

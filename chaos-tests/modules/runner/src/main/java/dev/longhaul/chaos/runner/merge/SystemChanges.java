@@ -5,11 +5,13 @@ import dev.longhaul.chaos.product.descriptor.SystemDescriptor;
 import dev.longhaul.results.record.CompanionRecord;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.SystemRecord;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Changes to a system since earlier releases that the digest of its descriptor cannot show. */
@@ -48,14 +50,33 @@ final class SystemChanges {
         return now.inputs().containsKey(POOL + system) && !old.inputs().containsKey("the descriptor of " + system);
     }
 
-    /** A tie-breaker depends on the topology's spare sites, which a run does not record. */
     private static Optional<String> placement(SystemRecord one, SystemRecord other) {
+        return movedProcesses(one, other).stream().findFirst()
+                .map(topology -> "the supporting processes of " + one.name() + " in " + topology);
+    }
+
+    /** Returns the topologies in which two records of a system have other supporting processes, sites or versions. */
+    static List<String> movedProcesses(SystemRecord one, SystemRecord other) {
         Map<String, List<CompanionRecord>> others = byTopology(other);
-        return byTopology(one).entrySet().stream()
-                .filter(placed -> others.getOrDefault(placed.getKey(), placed.getValue()).size() != placed.getValue()
-                        .size())
-                .findFirst()
-                .map(placed -> "the number of supporting processes of " + one.name() + " in " + placed.getKey());
+        List<String> moved = new ArrayList<>();
+        byTopology(one).forEach((topology, placed) -> {
+            if (others.containsKey(topology) && !alike(placed, others.get(topology))) {
+                moved.add(topology);
+            }
+        });
+        return moved;
+    }
+
+    private static boolean alike(List<CompanionRecord> first, List<CompanionRecord> second) {
+        return first.size() == second.size()
+                && IntStream.range(0, first.size()).allMatch(index -> alike(first.get(index), second.get(index)));
+    }
+
+    /** Older runs have no versions. */
+    private static boolean alike(CompanionRecord one, CompanionRecord other) {
+        boolean sameVersion = one.version().isEmpty() || other.version().isEmpty()
+                || one.version().equals(other.version());
+        return sameVersion && one.name().equals(other.name()) && one.region().equals(other.region());
     }
 
     private static Map<String, List<CompanionRecord>> byTopology(SystemRecord system) {

@@ -6,6 +6,7 @@ import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.RunHeader.ClientLinkRecord;
 import dev.longhaul.results.record.RunHeader.LinkRecord;
 import dev.longhaul.results.record.RunHeader.WorldRecord;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -20,9 +21,17 @@ record TopologyMatch(WorldRecord old, WorldRecord now) {
     private static final double RELATIVE_ERROR = 0.01;
     private static final long JITTER_STEP = 1_000_000;
 
+    /** Pairs each later record with the earlier one of its name, or else with every placement in its topology. */
     static Stream<TopologyMatch> of(RunHeader before, RunHeader later) {
-        return later.worlds().stream().flatMap(now -> before.worlds().stream()
-                .filter(old -> old.topology().equals(now.topology())).map(old -> new TopologyMatch(old, now)));
+        List<TopologyMatch> matches = new ArrayList<>();
+        for (WorldRecord now : later.worlds()) {
+            List<WorldRecord> earlier = before.worlds().stream().filter(old -> old.name().equals(now.name())).toList();
+            if (earlier.isEmpty()) {
+                earlier = before.worlds().stream().filter(old -> old.topology().equals(now.topology())).toList();
+            }
+            earlier.forEach(old -> matches.add(new TopologyMatch(old, now)));
+        }
+        return matches.stream();
     }
 
     /** Returns whether both are the own placement of one deployment, with other nodes. */

@@ -15,6 +15,7 @@ import dev.longhaul.results.record.SystemRecord;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -51,7 +52,9 @@ final class Variants {
             TrialSettings settings = TrialSettings.of(before, system);
             systems.put(system.name(), system.withTrialSettings(name(system, settings), settings.values())
                     .withCompanions(system.companions().stream()
-                            .map(one -> new CompanionRecord(world(one.world()), one.name(), one.region())).toList()));
+                            .map(one -> new CompanionRecord(world(one.world()), one.name(), one.region(),
+                                    one.version()))
+                            .toList()));
         }
     }
 
@@ -84,11 +87,21 @@ final class Variants {
                 .map(cell -> cell.withSystem(candidate)).collect(Collectors.toSet());
     }
 
-    /** Returns the names of the candidate's own placements whose nodes differ now. */
+    /** Returns the names of the candidate's own placements whose processes differ now. */
     private List<String> movedNodes(String candidate) {
         List<String> used = configurations(later, candidate, before).stream().map(Cell::world).toList();
-        return TopologyMatch.of(before, later).filter(TopologyMatch::movesOwnNodes).map(match -> match.now().name())
-                .filter(used::contains).toList();
+        Set<String> moved = new LinkedHashSet<>();
+        TopologyMatch.of(before, later).filter(TopologyMatch::movesOwnNodes)
+                .forEach(match -> moved.add(match.now().name()));
+        for (SystemRecord earlier : before.systems()) {
+            if (EarlierVariant.isLatest(earlier.name(), candidate)) {
+                laterRecord(earlier).ifPresent(now -> moved.addAll(SystemChanges.movedProcesses(earlier, now)));
+            }
+        }
+        moved.retainAll(used);
+        // Other candidates share the topology itself.
+        moved.removeAll(later.topologies());
+        return List.copyOf(moved);
     }
 
     private boolean differsInLaterRecord(SystemRecord earlier) {

@@ -112,7 +112,11 @@ class ChangedStudyTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {"stretched | stretched-tuned", "stretched | two-region-database",
             "etcd | {system: etcd, timeouts: 3000-6000/300}", "etcd | {system: etcd, sysctls: {tcp_retries2: 5}}",
-            "etcd | {system: etcd, nodes: [1, 1, 2]}"})
+            "etcd | {system: etcd, nodes: [1, 1, 2]}", "openbao | {system: openbao, version: 2.6.2}",
+            "patroni | {system: patroni, version: {etcd: 3.5.21}}",
+            "patroni | {system: patroni, sites: {etcd: [1, 1, 2]}}",
+            "{system: patroni, sites: {etcd: [1, 2, 2]}} | {system: patroni, sites: {etcd: [1, 1, 2]}}",
+            "{system: etcd, sites: [1, 2, 3]} | {system: etcd, sites: [1, 2, 3 (non-voter)]}"})
     void aChangedCandidateIsKeptApartFromItsEarlierTrials(String before, String now) throws IOException {
         run(STUDY.formatted(before));
         PlannedCell earlier = combined.cells().getLast();
@@ -153,6 +157,26 @@ class ChangedStudyTest {
         assertThat(combined.worlds()).extracting(WorldRecord::name)
                 .hasSameElementsAs(combined.cells().stream().map(one -> one.cell().world()).toList()).hasSize(4);
         assertThat(combined.worlds()).extracting(WorldRecord::nodes).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void candidatesWithDifferentThirdSitesAreContinuedAndAMovedMemberKeepsItsLinks() throws IOException {
+        String study = """
+                topology:
+                  nodes: [a, b]
+                  roundTrips: {a: {b: 4, c: 20, d: 60}, b: {c: 20, d: 60}}
+                candidates:
+                  Kept: {system: etcd, sites: [a, b, c]}
+                  Far: {system: etcd, sites: [a, b, d]}
+                  Mine: {system: patroni, sites: {etcd: [a, b, %s]}}
+                """;
+        run(study.formatted("a"));
+
+        run(study.formatted("c"));
+
+        assertThat(pooled).containsExactly("kept", "far");
+        assertThat(combined.worlds()).filteredOn(world -> world.name().equals("sites/mine")).singleElement()
+                .matches(world -> world.supportLink("a", "c").isPresent());
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.longhaul.chaos.tool.advice;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.longhaul.chaos.input.layout.Layout;
 import dev.longhaul.chaos.tool.advice.SettingFigures.Figure;
 import dev.longhaul.chaos.tool.advice.Survival.Outcome;
 import dev.longhaul.results.figure.statistics.Quantile;
@@ -68,10 +69,14 @@ final class AdviceJson {
         ObjectNode node = topologies.addObject().put("name", topology.world().name()).put("example", topology.example())
                 .put("nodes", topology.nodes()).put("votes", layout.votes()).put("quorum", layout.quorum())
                 .put("longest_rtt_ms", rounded(TimeoutAdvice.rtt(topology.world()) / MILLISECOND));
-        texts(node, "critical_sites", topology.criticalSites());
+        if (topology.lacksDcsSites()) {
+            node.putNull("critical_sites");
+        } else {
+            texts(node, "critical_sites", topology.criticalSites());
+        }
         texts(node, "assumed_rates", topology.assumedRates());
-        texts(node, "layout_fixes",
-                topology.example() ? List.of() : Proposal.of(layout).stream().map(Proposal::text).toList());
+        boolean fixable = !topology.example() && !topology.lacksDcsSites();
+        texts(node, "layout_fixes", fixable ? Proposal.of(layout).stream().map(Proposal::text).toList() : List.of());
         ArrayNode products = node.putArray("products");
         for (Recommendation advice : topology.recommendations()) {
             ObjectNode product = products.addObject().put("product", advice.product()).put("action", advice.action())

@@ -72,8 +72,9 @@ final class AnswerText {
     private void addLayout(TopologyAdvice topology) {
         LayoutText layout = new LayoutText(topology.layout());
         Weight weight = topologies.size() == 1 || !topology.criticalSites().isEmpty() ? Weight.ESSENTIAL : Weight.LOW;
+        List<String> changes = topology.lacksDcsSites() ? List.of() : layout.changes();
         statements.add(Statement.of(Part.ANSWER, topology.headline(request.settings()) + "."
-                + layout.changes().stream().findFirst().map(fix -> " " + fix).orElse("")).about(where(topology))
+                + changes.stream().findFirst().map(fix -> " " + fix).orElse("")).about(where(topology))
                 .weighing(weight));
         // The reason names sites, which are a guess for a DCS that the headline describes by its size.
         if (!layout.reason().isEmpty() && topology.dcs().flatMap(Dcs::headline).isEmpty()) {
@@ -184,7 +185,7 @@ final class AnswerText {
                 ? cases().flatMap(one -> one.advice().shorter().stream()).distinct().toList()
                 : recommended;
         boolean refused = settings.timeouts().isEmpty();
-        List<String> keys = topologies.stream().flatMap(one -> one.missingRoles().stream()).distinct()
+        List<String> keys = topologies.stream().flatMap(one -> one.refusedRoles().stream()).distinct()
                 .map(role -> role == NodeRole.WITNESS ? "'witnesses'" : "'nonVoters'").toList();
         String start = !keys.isEmpty()
                 ? "Remove " + Words.list(keys) + " from the topology, and test"

@@ -1,6 +1,7 @@
 package dev.longhaul.chaos.tool.advice;
 
 import dev.longhaul.chaos.input.WorldRecords;
+import dev.longhaul.chaos.input.layout.Layout;
 import dev.longhaul.chaos.product.tuning.Terms;
 import dev.longhaul.chaos.product.tuning.Tuning;
 import dev.longhaul.chaos.tool.advice.SettingFigures.Bound;

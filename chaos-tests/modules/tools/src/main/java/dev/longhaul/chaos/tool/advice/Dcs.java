@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.tool.advice;
 
+import dev.longhaul.chaos.input.layout.Layout;
 import dev.longhaul.chaos.product.descriptor.ConfigurationFile;
 import dev.longhaul.chaos.product.descriptor.LockServers;
 import dev.longhaul.chaos.product.tuning.OtherSettings;
@@ -84,7 +85,9 @@ record Dcs(String product, boolean named, DcsMembers members, Optional<LockServe
         }
         String size = Words.count(members.count(), "member", "members");
         String places = size + " in one site";
-        if (placed && members.spread()) {
+        if (placed && members.unknown()) {
+            places = size;
+        } else if (placed && members.apart()) {
             places = size + ": " + Words.list(layout().sitesWithNodes().stream()
                     .map(site -> layout().votes(site) + " in " + site).toList());
         } else if (placed) {
@@ -93,8 +96,14 @@ record Dcs(String product, boolean named, DcsMembers members, Optional<LockServe
         }
         boolean usual = timeouts(product, servers).equals(Optional.of(family(product).defaultChoice()));
         String timeouts = usual ? ", with default timeouts." : ", with the project's timeouts.";
-        boolean uncounted = named && servers.isEmpty() && hosts.isEmpty() && !product.contains("Kubernetes");
-        return Optional.of((members.spread() ? evidence() + ". " : "") + "Longhaul assumes that the DCS"
+        boolean given = members.basis() == DcsMembers.Basis.GIVEN;
+        boolean uncounted = named && !given && servers.isEmpty() && hosts.isEmpty() && !product.contains("Kubernetes");
+        String start = members.apart() && !given ? evidence() + ". " : "";
+        if (given && hosts.isPresent() && hosts.get() != members.count()) {
+            start = "Your file lists " + Words.count(hosts.get(), "DCS host", "DCS hosts") + ", but 'sites' has "
+                    + members.count() + ". ";
+        }
+        return Optional.of(start + "Longhaul assumes that the DCS"
                 + (named ? " (" + product + ")" : " is etcd, and") + " has " + places
                 + (timeToLeader.isEmpty() ? "." : timeouts)
                 + (uncounted ? " Your file does not show how many members it has." : ""));
@@ -115,7 +124,8 @@ record Dcs(String product, boolean named, DcsMembers members, Optional<LockServe
 
     /** Returns what a lost member costs, if the user's files show that the DCS can spare none. */
     Optional<String> fragility() {
-        if (members.count() > 2 || servers.isEmpty() && hosts.isEmpty()) {
+        boolean fromFiles = members.basis() != DcsMembers.Basis.GIVEN && (servers.isPresent() || hosts.isPresent());
+        if (members.count() > 2 || !fromFiles) {
             return Optional.empty();
         }
         String loss = members.count() == 1 ? "Its loss" : "The loss of either";
@@ -128,8 +138,12 @@ record Dcs(String product, boolean named, DcsMembers members, Optional<LockServe
 
     /** Returns the answer on site losses, if it cannot name the sites. It has no period. */
     Optional<String> headline() {
+        if (members.unknown()) {
+            return Optional.of("Where are the DCS's " + members.count() + " members? Site losses depend on it. List the"
+                    + " site of each in the topology, as 'sites: {" + DcsMembers.KIND + ": [...]}'");
+        }
         List<String> critical = layout().criticalSites();
-        if (!members.spread() || critical.isEmpty()) {
+        if (!members.guessed() || critical.isEmpty()) {
             return Optional.empty();
         }
         return Optional.of(members.count() == 1
@@ -138,13 +152,18 @@ record Dcs(String product, boolean named, DcsMembers members, Optional<LockServe
                         + members.count() + " members is lost");
     }
 
+    /** Returns the site that has every database, if the DCS is placed by itself and would survive its loss. */
+    Optional<String> onlyDatabaseSite() {
+        List<String> sites = databases.sitesWithVoters();
+        if (sites.size() > 1 || layout().criticalSites().contains(sites.getFirst())) {
+            return Optional.empty();
+        }
+        return Optional.of(sites.getFirst());
+    }
+
     /** Returns the sites that can hold the primary and all synchronous standbys. Patroni promotes no other node. */
     List<String> crowdedSites() {
-        List<String> sites = databases.sitesWithVoters();
-        if (standbys == 0 || sites.size() == 1) {
-            return List.of();
-        }
-        return sites.stream().filter(site -> databases.count(site, NodeRole.VOTER) > standbys).toList();
+        return databases.crowdedSites(standbys);
     }
 
     /** Returns why {@link #crowdedSites} can stop writes, and the cure. */

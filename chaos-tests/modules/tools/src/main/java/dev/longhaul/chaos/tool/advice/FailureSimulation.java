@@ -1,5 +1,7 @@
 package dev.longhaul.chaos.tool.advice;
 
+import dev.longhaul.chaos.input.layout.Failure;
+import dev.longhaul.chaos.input.layout.Layout;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.runner.simulation.Twin;
 import dev.longhaul.chaos.tool.advice.Survival.Latency;

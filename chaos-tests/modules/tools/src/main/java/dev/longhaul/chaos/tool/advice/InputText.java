@@ -1,6 +1,7 @@
 package dev.longhaul.chaos.tool.advice;
 
 import dev.longhaul.chaos.input.Differences;
+import dev.longhaul.chaos.input.layout.Layout;
 import dev.longhaul.chaos.product.descriptor.ConfigurationFile;
 import dev.longhaul.chaos.product.tuning.TuningReading;
 import dev.longhaul.chaos.tool.advice.Statement.Part;
@@ -137,6 +138,9 @@ final class InputText {
                 .anyMatch(series -> series.kind() == Exposure.Kind.DISK_STALL), "disk stalls");
         addIf(keys, !exposure.failures().isEmpty() && !(simulated && advised), "failures");
         addIf(keys, !advised && !exposure.observed().isEmpty(), "observed");
+        for (String kind : world.processes().kinds().keySet()) {
+            addIf(keys, topology.dcs().isEmpty() || !kind.equals(DcsMembers.KIND), "sites." + kind);
+        }
         String start = "Not used from " + world.name() + ": ";
         if (!keys.isEmpty() && !topology.example()) {
             String why = simulated

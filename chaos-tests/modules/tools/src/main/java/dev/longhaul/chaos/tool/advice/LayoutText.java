@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.tool.advice;
 
+import dev.longhaul.chaos.input.layout.Layout;
 import dev.longhaul.results.page.document.Words;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,6 +5,7 @@ import dev.longhaul.chaos.input.ClientChoices;
 import dev.longhaul.chaos.input.Clients;
 import dev.longhaul.chaos.input.DisturbanceChoices;
 import dev.longhaul.chaos.input.WorldRecords;
+import dev.longhaul.chaos.input.layout.Layout;
 import dev.longhaul.chaos.runner.simulation.Extent;
 import dev.longhaul.chaos.runner.simulation.SimulatedTolerance;
 import dev.longhaul.chaos.runner.simulation.Twin;

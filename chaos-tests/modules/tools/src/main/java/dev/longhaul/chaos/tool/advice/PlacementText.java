@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.tool.advice;
 
+import dev.longhaul.chaos.input.layout.Layout;
 import dev.longhaul.chaos.tool.advice.Places.Placed;
 import dev.longhaul.chaos.tool.advice.Places.Writes;
 import dev.longhaul.regions.World;

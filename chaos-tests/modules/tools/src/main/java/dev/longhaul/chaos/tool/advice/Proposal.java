@@ -1,6 +1,7 @@
 package dev.longhaul.chaos.tool.advice;
 
-import dev.longhaul.chaos.tool.advice.Layout.Node;
+import dev.longhaul.chaos.input.layout.Layout;
+import dev.longhaul.chaos.input.layout.Layout.Node;
 import dev.longhaul.regions.NodeRole;
 import dev.longhaul.results.page.document.Words;
 import java.util.ArrayDeque;

@@ -1,5 +1,7 @@
 package dev.longhaul.chaos.tool.advice;
 
+import dev.longhaul.chaos.input.layout.Failure;
+import dev.longhaul.chaos.input.layout.Layout;
 import dev.longhaul.chaos.tool.advice.TunedProduct.Choice;
 import dev.longhaul.regions.RegionPair;
 import dev.longhaul.regions.World;

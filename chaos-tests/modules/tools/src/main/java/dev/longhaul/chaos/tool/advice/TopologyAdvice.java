@@ -1,13 +1,19 @@
 package dev.longhaul.chaos.tool.advice;
 
+import dev.longhaul.chaos.input.BadChoice;
+import dev.longhaul.chaos.input.layout.Layout;
+import dev.longhaul.chaos.input.layout.SitePlan;
 import dev.longhaul.chaos.product.cluster.DescribedSystem;
+import dev.longhaul.chaos.product.descriptor.SystemDescriptor;
 import dev.longhaul.chaos.tool.advice.TunedProduct.Choice;
 import dev.longhaul.regions.Exposure;
 import dev.longhaul.regions.NodeRole;
 import dev.longhaul.regions.World;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -16,7 +22,7 @@ import java.util.stream.Stream;
  *
  * @param given as the user wrote it
  * @param world the same, with only such roles as the product has
- * @param missingRoles those for which a run would refuse the topology
+ * @param missingRoles those of the topology that the product's nodes cannot have in a run
  * @param simulation empty if the product has none
  * @param recommendations one for each product; none if no timeouts can help
  * @param usesCount whether the topology's count of elections fits a product
@@ -29,7 +35,8 @@ record TopologyAdvice(World given, World world, boolean example, List<NodeRole> 
     /** How much to simulate. */
     record Effort(Function<World, Screening> screenings, int failovers) {}
 
-    static TopologyAdvice of(AdviceRequest request, World given, Effort effort) {
+    static TopologyAdvice of(AdviceRequest request, World written, Effort effort) {
+        World given = request.settings().map(own -> placed(own, written)).orElse(written);
         List<NodeRole> missing = request.settings().map(own -> Stream.of(own.system()))
                 .orElseGet(() -> request.families().stream().map(family -> family.systems().get(0)))
                 .flatMap(system -> DescribedSystem.load(system).missingRoles(given).stream()).distinct().toList();
@@ -51,6 +58,20 @@ record TopologyAdvice(World given, World world, boolean example, List<NodeRole> 
         return new TopologyAdvice(given, world, given.builtIn(), missing, Optional.of(simulation), Optional.empty(),
                 families.stream().map(family -> FamilyAnswer.of(family, request.settings())).toList(),
                 families.stream().anyMatch(family -> family.observed().isPresent()));
+    }
+
+    /** Applies the topology's {@code sites} to the user's product, and keeps those of no process for a remark. */
+    private static World placed(CurrentSettings settings, World topology) {
+        if (topology.processes().isEmpty()) {
+            return topology;
+        }
+        SystemDescriptor system = DescribedSystem.load(settings.system()).descriptor();
+        try {
+            World placed = SitePlan.NONE.place(system, system.name(), topology);
+            return placed.withProcesses(topology.name(), placed.processes());
+        } catch (IllegalArgumentException impossible) {
+            throw new BadChoice("regions", topology.name(), impossible.getMessage());
+        }
     }
 
     private static Simulation simulate(AdviceRequest request, World world, Effort effort) {
@@ -83,35 +104,53 @@ record TopologyAdvice(World given, World world, boolean example, List<NodeRole> 
         return keys;
     }
 
+    /** Returns the roles for which a run would refuse the topology. It takes a witness as a member of the DCS. */
+    List<NodeRole> refusedRoles() {
+        return missingRoles.stream().filter(role -> role != NodeRole.WITNESS || dcs.isEmpty()).toList();
+    }
+
     Layout layout() {
         return dcs.map(Dcs::layout).orElseGet(() -> Layout.of(world));
     }
 
     /** Returns the number of nodes, with a DCS member that has a place of its own in the topology. */
     int nodes() {
-        return hasSpreadDcs() ? world.nodes().size() : layout().nodes().size();
+        return hasDcsApart() ? world.nodes().size() : layout().nodes().size();
     }
 
-    private boolean hasSpreadDcs() {
-        return dcs.filter(one -> one.members().spread()).isPresent();
+    private boolean hasDcsApart() {
+        return dcs.filter(one -> one.members().apart()).isPresent();
     }
 
     /** Returns the size of the cluster and of its quorum. */
     String summary() {
         LayoutText votes = new LayoutText(layout());
-        return hasSpreadDcs() ? new LayoutText(Layout.of(world)).size() + ", DCS " + votes.quorum() : votes.summary();
+        return hasDcsApart() ? new LayoutText(Layout.of(world)).size() + ", DCS " + votes.quorum() : votes.summary();
     }
 
     /** Returns the sites whose loss can stop writes. */
     List<String> criticalSites() {
-        return Stream
-                .concat(layout().criticalSites().stream(), dcs.stream().flatMap(one -> one.crowdedSites().stream()))
-                .distinct().toList();
+        Set<String> sites = new LinkedHashSet<>(layout().criticalSites());
+        dcs.flatMap(Dcs::onlyDatabaseSite).ifPresent(sites::add);
+        dcs.ifPresent(one -> sites.addAll(one.crowdedSites()));
+        return List.copyOf(sites);
+    }
+
+    /** Whether the user has to say where the DCS is, before there can be an answer on site losses. */
+    boolean lacksDcsSites() {
+        return dcs.isPresent() && dcs.get().members().unknown();
     }
 
     /** Returns the answer on site losses in one line, without a period. */
     String headline(Optional<CurrentSettings> settings) {
+        if (lacksDcsSites()) {
+            return dcs.flatMap(Dcs::headline).orElseThrow();
+        }
         List<String> critical = layout().criticalSites();
+        if (dcs.flatMap(Dcs::onlyDatabaseSite).isPresent()) {
+            return "Writes stop if " + String.join(" or ", criticalSites()) + " is lost. All databases are in "
+                    + dcs.flatMap(Dcs::onlyDatabaseSite).get();
+        }
         if (simulation.isEmpty() && LeaderRules.of(settings.orElseThrow()) == LeaderRules.SENTINEL
                 && !critical.isEmpty()) {
             // A primary keeps serving without its Sentinels.

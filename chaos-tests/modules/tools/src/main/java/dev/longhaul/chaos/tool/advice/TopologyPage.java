@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.tool.advice;
 
+import dev.longhaul.chaos.input.layout.Layout;
 import dev.longhaul.chaos.tool.advice.SurvivalText.Cell;
 import dev.longhaul.regions.NodeRole;
 import dev.longhaul.regions.RegionPair;
@@ -44,14 +45,11 @@ final class TopologyPage {
 
     void add(AdviceRequest request) {
         Section sites = part("sites", "Sites").text(topology.summary() + ".");
-        topology.simulation().ifPresentOrElse(simulation -> {
-            SurvivalText text = new SurvivalText(simulation.survival());
-            sites.grid(grid(text.sites())).note((text.siteLegend() + " " + new NetworkText(world).summary()).strip());
-        }, () -> sites.grid(quorums()));
-        if (!topology.example()) {
-            addFixes(sites, request);
+        if (topology.lacksDcsSites()) {
+            sites.text(topology.headline(request.settings()) + ".");
+        } else {
+            addSites(sites, request);
         }
-        sites.chart(diagram());
         topology.simulation().ifPresent(simulation -> addSimulation(simulation.survival(), simulation.timeouts()));
         Section method = part("method", "Method");
         topology.simulation().map(simulation -> new SurvivalText(simulation.survival()).method())
@@ -64,6 +62,17 @@ final class TopologyPage {
             method.details("", "The topology, as read")
                     .code(String.join("\n", request.topologyText().apply(topology.given())));
         }
+    }
+
+    private void addSites(Section sites, AdviceRequest request) {
+        topology.simulation().ifPresentOrElse(simulation -> {
+            SurvivalText text = new SurvivalText(simulation.survival());
+            sites.grid(grid(text.sites())).note((text.siteLegend() + " " + new NetworkText(world).summary()).strip());
+        }, () -> sites.grid(quorums()));
+        if (!topology.example()) {
+            addFixes(sites, request);
+        }
+        sites.chart(diagram());
     }
 
     private void addFixes(Section sites, AdviceRequest request) {

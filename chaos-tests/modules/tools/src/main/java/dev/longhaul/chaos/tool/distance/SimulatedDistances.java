@@ -125,7 +125,7 @@ public final class SimulatedDistances {
     private static World named(World world, String name) {
         return new World(name, world.title(), world.nodes(), world.clients(), world.oneWay(), world.jitterShare(),
                 world.drift(), world.episodes(), world.sources(), world.roles(), world.loss(), world.packets(),
-                world.exposure(), world.spare());
+                world.exposure(), world.spare(), world.processes());
     }
 
     private SimulatedCell measured(World own, Task task) {

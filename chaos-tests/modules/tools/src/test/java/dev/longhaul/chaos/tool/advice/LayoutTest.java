@@ -2,7 +2,9 @@ package dev.longhaul.chaos.tool.advice;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.longhaul.chaos.tool.advice.Layout.Node;
+import dev.longhaul.chaos.input.layout.Failure;
+import dev.longhaul.chaos.input.layout.Layout;
+import dev.longhaul.chaos.input.layout.Layout.Node;
 import dev.longhaul.regions.NodeRole;
 import java.util.ArrayList;
 import java.util.List;

@@ -149,8 +149,8 @@ class OwnClusterTest {
             zookeeper: {hosts: ['x:2181']}         | 1 | no failover is possible          | survives the loss
             etcd: {hosts: 'x:2379,y:2379'}         | 2 | The loss of either               | replaces its own leader
             raft: {self_addr: x, partner_addrs: [y]} | 2 | The loss of either             | survives the loss
-            zookeeper: {hosts: [w, x, y, z]}       | 4 | with 2 of the DCS's 4 members is | single point of failure
-            etcd3: {hosts: [v, w, x, y, z]}        | 5 | survives the loss of any one     | single point of failure
+            zookeeper: {hosts: [w, x, y, z]}       | 4 | Where are the DCS's 4 members?   | Writes stop
+            etcd3: {hosts: [v, w, x, y, z]}        | 5 | Where are the DCS's 5 members?   | survives the loss
             etcd3: {hosts: [v, w, x, y, z]}        | 5 | replaces its own leader          | Writes stop
             consul: {host: x}                      | 3 | does not show how many members   | Your file lists
             """)
@@ -161,8 +161,33 @@ class OwnClusterTest {
                 .allSatisfy(view -> assertThat(view).contains(text).doesNotContain(absent));
         assertThat(Reports.json(report).at("/topologies/0/votes").asInt()).isEqualTo(votes);
         assertThat(Reports.json(report).at("/topologies/0/nodes").asInt()).isEqualTo(3);
-        assertThat(Reports.json(report).at("/topologies/0/critical_sites").isEmpty())
-                .isEqualTo(votes == 3 || votes == 5);
+        JsonNode critical = Reports.json(report).at("/topologies/0/critical_sites");
+        assertThat(critical.isNull()).isEqualTo(votes > 3);
+        assertThat(critical.isEmpty()).isEqualTo(votes >= 3);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            nodes: [a, a, b]                                      | 3 |   | 1 in a, 1 in b and 1 in c
+            nodes: [a, a, b, c]~witnesses: [c]                    | 3 |   | 1 in a, 1 in b and 1 in c
+            nodes: [a, a, b]~clients: [a, c]                      | 3 | a | one member at each voting node
+            nodes: [a, b]~sites: {etcd: [a, a, c]}                | 3 | a | 2 in a and 1 in c
+            nodes: [a, b]~sites: {etcd: [a, b, c]}                | 5 |   | 5 DCS hosts, but 'sites' has 3
+            nodes: [a, a]~sites: {etcd: [a, b, c]}                | 3 | a | All databases are in a
+            nodes: [a, b]~sites: {patroni: [b], etcd: [a, b, c]}  | 3 | b | All databases are in b
+            nodes: [a, b]~sites: {etdc: [a]}                      | 3 |   | sites.etdc
+            """)
+    void theDcsIsWhereTheTopologyOrTheHostsPutIt(String layout, int hosts, String critical, String text)
+            throws IOException {
+        String file = "etcd3: {hosts: " + List.of("v", "w", "x", "y", "z").subList(0, hosts) + "}";
+
+        AdviceReport report = report(file + "~bootstrap: {dcs: {ttl: 30}}",
+                layout + "~roundTrips: {a: {b: 4, c: 12}, b: {c: 12}}~");
+
+        assertThat(Reports.console(report)).contains(text,
+                critical == null ? "survives the loss of any one site" : "Writes stop if " + critical + " is lost");
+        assertThat(Reports.json(report).at("/topologies/0/critical_sites")).map(JsonNode::asText)
+                .isEqualTo(critical == null ? List.of() : List.of(critical));
     }
 
     @Test

@@ -3,6 +3,8 @@ package dev.longhaul.chaos.tool.advice;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.longhaul.chaos.input.layout.Failure;
+import dev.longhaul.chaos.input.layout.Layout;
 import dev.longhaul.chaos.tool.advice.Survival.Outcome;
 import dev.longhaul.chaos.trial.SiteFailureTrial;
 import dev.longhaul.regions.CloudSites;

@@ -1,4 +1,4 @@
-package dev.longhaul.chaos.tool.advice;
+package dev.longhaul.chaos.input.layout;
 
 import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.fault.Target;
@@ -11,30 +11,30 @@ import java.util.Optional;
  *
  * @param sites the lost site, or both ends of the lost link; empty if nothing fails
  */
-record Failure(List<String> sites) {
-    static final Failure NONE = new Failure(List.of());
+public record Failure(List<String> sites) {
+    public static final Failure NONE = new Failure(List.of());
 
-    static Failure site(String site) {
+    public static Failure site(String site) {
         return new Failure(List.of(site));
     }
 
-    static Failure link(String one, String other) {
+    public static Failure link(String one, String other) {
         return new Failure(List.of(one, other));
     }
 
-    boolean isLink() {
+    public boolean isLink() {
         return sites.size() == 2;
     }
 
     /** Whether messages still pass directly between two sites, or within one. */
-    boolean connects(String one, String other) {
+    public boolean connects(String one, String other) {
         return isLink()
                 ? one.equals(other) || !sites.contains(one) || !sites.contains(other)
                 : !sites.contains(one) && !sites.contains(other);
     }
 
     /** Returns the fault to inject. The loss of a site without nodes needs none. */
-    Optional<Fault> fault(World world) {
+    public Optional<Fault> fault(World world) {
         return isLink()
                 ? Optional.of(new Fault.CutOff(Target.between(sites.get(0), sites.get(1))))
                 : sites.stream().filter(world.nodes()::contains).findFirst()

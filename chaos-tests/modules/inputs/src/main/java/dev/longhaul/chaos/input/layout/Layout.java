@@ -1,4 +1,4 @@
-package dev.longhaul.chaos.tool.advice;
+package dev.longhaul.chaos.input.layout;
 
 import dev.longhaul.regions.NodeRole;
 import dev.longhaul.regions.World;
@@ -12,29 +12,36 @@ import java.util.stream.Stream;
  *
  * @param sites the sites with nodes, then those with clients only
  */
-record Layout(List<String> sites, List<Node> nodes) {
-    record Node(String site, NodeRole role) {}
+public record Layout(List<String> sites, List<Node> nodes) {
+    /** One process of the cluster. */
+    public record Node(String site, NodeRole role) {}
 
-    static Layout of(World world) {
+    public static Layout of(World world) {
         return new Layout(world.sites(),
                 IntStream.range(0, world.nodes().size())
                         .mapToObj(id -> new Node(world.nodes().get(id), world.roles().get(id))).toList());
     }
 
-    Layout withWitness(String site) {
+    /** Returns the layout of one voter for each entry. */
+    public static Layout ofVoters(List<String> sites) {
+        return new Layout(sites.stream().distinct().toList(),
+                sites.stream().map(site -> new Node(site, NodeRole.VOTER)).toList());
+    }
+
+    public Layout withWitness(String site) {
         return new Layout(Stream.concat(sites.stream(), Stream.of(site)).distinct().toList(),
                 Stream.concat(nodes.stream(), Stream.of(new Node(site, NodeRole.WITNESS))).toList());
     }
 
-    int count(String site, NodeRole role) {
+    public int count(String site, NodeRole role) {
         return (int) nodes.stream().filter(new Node(site, role)::equals).count();
     }
 
-    int votes() {
+    public int votes() {
         return votesIn(site -> true);
     }
 
-    int votes(String site) {
+    public int votes(String site) {
         return votesIn(site::equals);
     }
 
@@ -42,25 +49,25 @@ record Layout(List<String> sites, List<Node> nodes) {
         return (int) nodes.stream().filter(node -> node.role().votes() && where.test(node.site())).count();
     }
 
-    int quorum() {
+    public int quorum() {
         return votes() / 2 + 1;
     }
 
-    List<String> sitesWithNodes() {
+    public List<String> sitesWithNodes() {
         return nodes.stream().map(Node::site).distinct().toList();
     }
 
     /** Returns the sites whose nodes can lead and serve clients. A witness cannot. */
-    List<String> sitesWithVoters() {
+    public List<String> sitesWithVoters() {
         return nodes.stream().filter(node -> node.role() == NodeRole.VOTER).map(Node::site).distinct().toList();
     }
 
     /** Returns the sites from which a leader reaches a quorum during the failure. */
-    List<String> leaders(Failure failure) {
+    public List<String> leaders(Failure failure) {
         return sitesWithVoters().stream().filter(site -> canLead(site, failure)).toList();
     }
 
-    boolean survives(Failure failure) {
+    public boolean survives(Failure failure) {
         return sitesWithVoters().stream().anyMatch(site -> canLead(site, failure));
     }
 
@@ -69,7 +76,19 @@ record Layout(List<String> sites, List<Node> nodes) {
     }
 
     /** Returns the sites whose loss stops all writes. */
-    List<String> criticalSites() {
+    public List<String> criticalSites() {
         return sites.stream().filter(site -> !survives(Failure.site(site))).toList();
+    }
+
+    /**
+     * Returns the sites that can hold a database's primary and all of its synchronous standbys. Patroni promotes no
+     * other node.
+     */
+    public List<String> crowdedSites(int standbys) {
+        List<String> homes = sitesWithVoters();
+        if (standbys == 0 || homes.size() == 1) {
+            return List.of();
+        }
+        return homes.stream().filter(site -> count(site, NodeRole.VOTER) > standbys).toList();
     }
 }
