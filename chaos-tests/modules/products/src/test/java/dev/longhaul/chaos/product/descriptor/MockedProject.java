@@ -103,7 +103,7 @@ public final class MockedProject implements AutoCloseable {
     void keepSessions(Consumer<Probe> logins) {
         sessions = Optional.of(new ClientSessions(cluster.login().orElseThrow(),
                 new LoadSite("c1", List.of(new LoadSite.ClientSite("us", List.of(0L))), System::nanoTime, () -> "t1",
-                        () -> 0, line -> {}, OptionalLong.empty(), true, false, true, logins)));
+                        () -> 0, line -> {}, OptionalLong.empty(), true, false, true, false, false, logins)));
     }
 
     public static Transport.Exchange into(CompletableFuture<String> outcome) {
