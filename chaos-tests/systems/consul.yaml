@@ -37,6 +37,13 @@ processes:
         log_json = true
         ${timeouts}
 
+configuration:
+  consul: {like: consul, file: /consul.hcl}
+
+settings:
+  retry_interval: {testbed: yes, reason: A server that starts before its peers tries again after 1 s instead of 30 s.}
+  disable_update_check: {testbed: yes, reason: Consul does not contact HashiCorp.}
+
 lists:
   others: {of: others, each: '"${ip}:${port.gossip}"', between: ", "}
 

@@ -28,6 +28,13 @@ processes:
     # Non-default: at 100 and 300 ms, etcd would log a warning for almost every request between regions.
     environment: {ETCD_WARNING_APPLY_DURATION: 1s, ETCD_WARNING_UNARY_REQUEST_DURATION: 1s}
 
+configuration:
+  etcd: {like: etcd}
+
+settings:
+  warning-apply-duration: {testbed: yes, reason: etcd would log a warning for almost every request between regions.}
+  warning-unary-request-duration: {testbed: yes, reason: etcd would log a warning for almost every request between regions.}
+
 # This must be identical on every node, because etcd derives member IDs from it.
 lists:
   cluster: {of: voters, each: "${node}=http://${at.peer}", between: ","}

@@ -154,6 +154,30 @@ processes:
           default-server inter 3s fall 3 rise 2 on-marked-down shutdown-sessions
           ${databases}
 
+configuration:
+  openbao: {like: openbao, file: /openbao.hcl}
+  patroni: {like: patroni, file: /patroni.yml}
+  postgresql: {like: patroni-postgresql, process: patroni, file: /patroni.yml}
+  etcd: {like: etcd}
+  haproxy: {like: haproxy, file: /haproxy.cfg}
+
+settings:
+  disable_standby_reads: {reason: "Otherwise a standby serves reads and accepts revoked tokens, even during a partition."}
+  max_idle_connections: {reason: "Otherwise only two idle connections are kept, and each new one costs about five RTTs."}
+  max_connect_retries: {testbed: yes, reason: The server waits for the database to start.}
+  synchronous_mode: {reason: A failover loses no write that a synchronous standby has confirmed.}
+  synchronous_mode_strict: {reason: The primary accepts no write without a synchronous standby.}
+  use_pg_rewind: {required: yes, reason: A former primary rejoins without an operator.}
+  wal_keep_size: {required: yes, reason: A former primary finds the WAL that it needs to rejoin.}
+  max_connections: {required: yes, reason: Each OpenBao node opens up to 128 connections.}
+  on-marked-down: {reason: Otherwise OpenBao waits on a failed primary until TCP times out.}
+  inter: {reason: Patroni's example has this value.}
+  timeout check: {reason: Patroni's example has this value.}
+  timeout connect: {reason: Patroni's example has this value.}
+  timeout client: {reason: Patroni's example has this value.}
+  timeout server: {reason: Patroni's example has this value.}
+  maxconn: {testbed: yes, reason: Otherwise HAProxy sizes its tables by the limit on open files.}
+
 lists:
   database: {of: haproxy, each: "${at.sql}", near: yes, between: ","}
   databases: {of: patroni, each: "server ${node} ${at.sql} check addr ${at.rest}", between: "\n  "}

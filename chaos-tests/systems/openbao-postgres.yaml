@@ -58,8 +58,18 @@ processes:
           echo 'host all all all scram-sha-256' >>${data}/pg_hba.conf
         fi
         # Every OpenBao node opens up to 128 connections.
-        exec $as_postgres postgres -D ${data} -h 0.0.0.0 -p ${port.sql} -k /tmp -c max_connections=500
+        exec $as_postgres postgres -D ${data} -h 0.0.0.0 -p ${port.sql} -k /tmp -c max_connections=500 "$@"
     ready: database system is ready to accept connections
+
+configuration:
+  openbao: {like: openbao, file: /openbao.hcl}
+  postgresql: {like: postgresql, process: postgres}
+
+settings:
+  disable_standby_reads: {reason: "Otherwise a standby serves reads and accepts revoked tokens, even during a partition."}
+  max_idle_connections: {reason: "Otherwise only two idle connections are kept, and each new one costs about five RTTs."}
+  max_connect_retries: {testbed: yes, reason: The server waits for the database to start.}
+  max_connections: {required: yes, reason: Each OpenBao node opens up to 128 connections.}
 
 lists:
   database: {of: postgres, each: "${at.sql}", between: ","}

@@ -81,14 +81,14 @@ processes:
           $as_postgres touch ${data}/standby.signal
         fi
         # A server restarts in its previous role. An old primary stays a primary, even if a standby was promoted.
-        $as_postgres postgres -D ${data} -h 0.0.0.0 -p ${port.sql} -k /tmp -c primary_conninfo="$PRIMARY" &
+        $as_postgres postgres -D ${data} -h 0.0.0.0 -p ${port.sql} -k /tmp -c primary_conninfo="$PRIMARY" "$@" &
         server=$!
         until psql -v ON_ERROR_STOP=1 -qf /tables.sql || psql -qc 'select from openbao_ha_locks'; do sleep 0.2; done >/dev/null 2>&1
         echo 'its tables are there'
         wait $server && status=0 || status=$?
         [ -e /tmp/held ] || exit $status
         while [ -e /tmp/held ]; do sleep 0.1; done
-        exec /bin/sh /start.sh
+        exec /bin/sh /start.sh "$@"
       /follow.sh: |
         # Turns this server into a standby of the current primary, and discards its unreplicated writes.
         set -e
@@ -103,6 +103,17 @@ processes:
         rm /tmp/held
         until psql -Atc 'select status from pg_stat_wal_receiver' 2>/dev/null | grep streaming; do sleep 0.1; done
     ready: ^its tables are there$
+
+configuration:
+  openbao: {like: openbao, file: /openbao.hcl}
+  postgresql: {like: postgresql, process: postgres}
+
+settings:
+  max_idle_connections: {reason: "Otherwise only two idle connections are kept, and each new one costs about five RTTs."}
+  max_connect_retries: {testbed: yes, reason: The server waits for the database to start.}
+  disable_cache: {testbed: yes, reason: Longhaul's polls would make a standby cache the absence of a new leader's address.}
+  wal_keep_size: {required: yes, reason: A former primary finds the WAL that it needs to rejoin.}
+  max_connections: {required: yes, reason: Each OpenBao node opens up to 128 connections.}
 
 lists:
   # A node uses the database in its own region. If the region has none, the node uses the first that responds.

@@ -45,6 +45,15 @@ processes:
         log_level = "trace"
         log_format = "json"
 
+configuration:
+  openbao: {like: openbao, file: /openbao.hcl}
+
+settings:
+  disable_standby_reads: {reason: "Otherwise a standby serves reads and accepts revoked tokens, even during a partition."}
+  autopilot_reconcile_interval: {testbed: yes, reason: A new node votes after 1 s instead of 10 to 20 s.}
+  autopilot_update_interval: {testbed: yes, reason: A new node votes after 1 s instead of 10 to 20 s.}
+  http_read_timeout: {testbed: yes, reason: The upload of a large snapshot takes over 30 s.}
+
 lists:
   others: {of: others, each: 'retry_join { leader_api_addr = "http://${at.api}" }', between: "\n  "}
 

@@ -18,8 +18,13 @@ processes:
         trap 'kill $!; wait $!; exit' TERM INT
         install -d -o postgres -g postgres -m 700 ${data}
         install -o postgres -g postgres -m 600 /patroni.yml /tmp/patroni.yml
+        . /prefer.sh
         setpriv --reuid=postgres --regid=postgres --clear-groups python3 -m patroni /tmp/patroni.yml &
         wait $!
+      # See 'placement' below.
+      /prefer.sh: |
+        shared=$(printf '%s\n' ${sites} | sort -n | uniq -d | head -n 1)
+        [ "$shared" != ${regionNumber} ] || sed -i "1i tags: {sync_priority: 2}" /tmp/patroni.yml
       /patroni.yml: |
         scope: ${run}
         name: ${node}
@@ -70,9 +75,23 @@ processes:
     ready: ready to serve client requests
     quorum: yes
 
+configuration:
+  patroni: {like: patroni, file: /patroni.yml}
+  postgresql: {like: patroni-postgresql, process: patroni, file: /patroni.yml}
+  etcd: {like: etcd}
+
+settings:
+  synchronous_mode: {reason: A failover loses no write that a synchronous standby has confirmed.}
+  synchronous_mode_strict: {reason: The primary accepts no write without a synchronous standby.}
+  use_pg_rewind: {required: yes, reason: A former primary rejoins without an operator.}
+  wal_keep_size: {required: yes, reason: A former primary finds the WAL that it needs to rejoin.}
+  max_connections: {testbed: yes, reason: Longhaul's clients and probes each hold a connection.}
+
 lists:
   stores: {of: etcd, each: '"${at.client}"', between: ", "}
   cluster: {of: etcd, each: "${node}=http://${at.peer}", between: ","}
+  patronis: {of: patroni, each: "${node}", between: " "}
+  sites: {of: patroni, each: "${regionNumber}", between: " "}
 
 # The length of each secret in random bytes. Every cluster gets new secrets.
 secrets: {database: 24}
@@ -88,8 +107,10 @@ setup:
   - at: each
     ask: SQL select (not pg_is_in_recovery() or exists (select from pg_stat_wal_receiver where status = 'streaming'))::text as ok from kv right join (select) one on true limit 1
     where: {/0/ok: "true"}
+  # Patroni needs up to one loop (10 s) to register a new synchronous standby as a failover candidate. Wait for that,
+  # because Patroni would not replace a primary that failed earlier.
   - at: any
-    ask: SQL select exists (select from pg_stat_replication where sync_state = 'async')::text as ok
+    ask: SQL select exists (select from pg_stat_replication where case '${setting.synchronous_mode|sql}' when 'false' then sync_state = 'async' else (sync_state = 'sync' or sync_state = 'quorum') and strpos(current_setting('synchronous_standby_names'), '*') = 0 and now() - pg_conf_load_time() > interval '12 s' end)::text as ok
     where: {/0/ok: "true"}
     # The old primary may need pg_rewind first.
     restored: yes
@@ -145,6 +166,30 @@ clients:
   answers:
     - {status: 500, text: '^25006 ', is: not_leader}
     - {status: 500, text: '^57P03 ', is: refused}
+
+# The loss of a region takes both copies if it has the primary and its synchronous standby. So if a region has two
+# databases, Patroni prefers them as standbys, and each trial starts with the primary there.
+placement:
+  of: patroni
+  sharedRegion: yes
+  if: synchronous_mode
+  run:
+    - python3
+    - -c
+    - |
+      from json import dumps, load
+      from urllib.request import urlopen
+      api = "http://${listen.rest}/"
+      site = dict(zip("${patronis}".split(), "${sites}".split()))
+      members = sorted(load(urlopen(api + "cluster"))["members"], key=lambda one: site[one["name"]] == "${regionNumber}")
+      holder = {member["role"]: member["name"] for member in members}
+      primary, standby = holder["leader"], holder.get("sync_standby") or holder.get("quorum_standby")
+      if site.get(standby) != "${regionNumber}":
+          raise SystemExit("the synchronous standby is not in the region of ${node}")
+      if site[primary] != site[standby]:
+          urlopen(api + "switchover", dumps({"leader": primary, "candidate": standby}).encode())
+          raise SystemExit("the primary is moving")
+      print("Trials began with the PostgreSQL primary and its synchronous standby both in ${node}.")
 
 # See procedures/patroni.yaml.
 procedures: patroni

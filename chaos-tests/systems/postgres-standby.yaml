@@ -49,11 +49,11 @@ processes:
           $as_postgres touch ${data}/standby.signal
         fi
         # A server restarts in its previous role. An old primary stays a primary, even if a standby was promoted.
-        $as_postgres postgres -D ${data} -h 0.0.0.0 -p ${port.sql} -k /tmp &
+        $as_postgres postgres -D ${data} -h 0.0.0.0 -p ${port.sql} -k /tmp "$@" &
         wait $! && status=0 || status=$?
         [ -e /tmp/held ] || exit $status
         while [ -e /tmp/held ]; do sleep 0.1; done
-        exec /bin/sh /start.sh
+        exec /bin/sh /start.sh "$@"
       /look.sh: |
         # Points a standby at the current primary. Does nothing on the primary.
         [ "$(psql -Atc 'select pg_is_in_recovery()')" = t ] || exit 0
@@ -73,6 +73,13 @@ processes:
         $as_postgres touch ${data}/standby.signal
         rm /tmp/held
         until psql -Atc 'select status from pg_stat_wal_receiver' 2>/dev/null | grep streaming; do sleep 0.1; done
+
+configuration:
+  postgresql: {like: postgresql, process: postgres}
+
+settings:
+  wal_keep_size: {required: yes, reason: A former primary finds the WAL that it needs to rejoin.}
+  max_connections: {testbed: yes, reason: Longhaul's clients and probes each hold a connection.}
 
 lists:
   others: {of: others, each: "${at.sql}", between: " "}

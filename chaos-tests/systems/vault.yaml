@@ -40,6 +40,14 @@ processes:
     # The 2.0.1 image does not start without this capability, even with disable_mlock.
     capabilities: [IPC_LOCK]
 
+configuration:
+  vault: {like: openbao, file: /vault.hcl}
+
+settings:
+  autopilot_reconcile_interval: {testbed: yes, reason: A new node votes after 1 s instead of 10 to 20 s.}
+  autopilot_update_interval: {testbed: yes, reason: A new node votes after 1 s instead of 10 to 20 s.}
+  disable_mlock: {testbed: yes, reason: Raft storage maps its whole database into memory.}
+
 lists:
   others: {of: others, each: 'retry_join { leader_api_addr = "http://${at.api}" }', between: "\n  "}
 

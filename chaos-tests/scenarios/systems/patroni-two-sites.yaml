@@ -4,7 +4,6 @@ like: patroni
 title: PostgreSQL with Patroni and synchronous replication, with two nodes in each of two sites
 change:
   - {from: "synchronous_mode: false", to: "synchronous_mode: true"}
-  - {from: "sync_state = 'async'", to: "sync_state = 'sync'"}
   # Delay the second site's nodes until the first site has a primary and a standby.
   - from: "setpriv --reuid=postgres --regid=postgres --clear-groups python3"
     to: "[ ${number} -lt 2 ] || [ -d ${data}/postgres ] || sleep 20; setpriv --reuid=postgres --regid=postgres --clear-groups python3"

@@ -129,7 +129,7 @@ final class AdviseCommand implements Callable<Integer>, Flags.TakesProperties {
             throw new BadFile(files.get(0) + " and " + files.get(1) + " are both configuration files. Pass one, or"
                     + " concatenate them.");
         }
-        return files.stream().findFirst().map(ConfigurationFile::read);
+        return files.stream().findFirst().map(ConfigurationFile::readTimed);
     }
 
     /** An override need not have services, so only one of the files has to look like a Compose file. */

@@ -21,7 +21,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Turns a product's configuration file into the properties of a run. The run itself never sees the file. */
+/** Turns a product's configuration file into the properties of a run. */
 final class ConfigurationRun {
     private ConfigurationRun() {
     }
@@ -43,16 +43,20 @@ final class ConfigurationRun {
         }
         given.clear();
         given.putAll(named);
-        boolean chosen = given.containsKey(Settings.SYSTEMS.name()) || given.containsKey(Settings.OPTIONS.name());
+        String closest = file.reading().system();
+        boolean chosen = !given.getOrDefault(Settings.SYSTEMS.name(), closest).equals(closest)
+                || given.containsKey(Settings.OPTIONS.name());
         if (!chosen) {
-            given.put(Settings.SYSTEMS.name(), file.reading().system());
+            given.put(Settings.SYSTEMS.name(), closest);
         }
         String terms = file.timeouts().terms();
         // Spelled out, the defaults override a chosen system's own timeouts, and do not fit another product.
         String own = !terms.isEmpty() ? terms : chosen ? Terms.text(file.reading().tuning().defaults()) : "default";
-        given.merge(Settings.TIMEOUTS.name(), own, (others, first) -> Stream
-                .concat(Stream.of(first), WordList.list(others).stream().map(word -> variant(file, word))).distinct()
-                .collect(Collectors.joining(",")));
+        if (file.reading().untimed().isEmpty()) {
+            given.merge(Settings.TIMEOUTS.name(), own, (others, first) -> Stream
+                    .concat(Stream.of(first), WordList.list(others).stream().map(word -> variant(file, word)))
+                    .distinct().collect(Collectors.joining(",")));
+        }
 
         List<String> lines = new ArrayList<>(
                 List.of("Read " + file.file() + " (" + file.reading().tuning().title() + "):"));
@@ -61,7 +65,7 @@ final class ConfigurationRun {
         lines.add(file.unused());
         lines.add("Testing these settings in Longhaul's own layout" + (chosen
                 ? "."
-                : " of " + file.reading().system()
+                : " of " + closest
                         + ". To choose another system, use --systems."));
         lines.forEach(line -> TerminalText.wrap(line, TerminalText.WIDTH).forEach(console));
     }
@@ -102,7 +106,7 @@ final class ConfigurationRun {
             }
         }
         if (!tested.isEmpty()) {
-            run.note("Only the timing settings of " + file.file().getFileName() + " were tested, as "
+            run.note("The settings of " + file.file().getFileName() + " were tested as "
                     + String.join(", ", tested) + ". " + file.unused());
         }
     }

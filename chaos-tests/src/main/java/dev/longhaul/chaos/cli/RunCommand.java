@@ -75,7 +75,7 @@ final class RunCommand extends RunOptions {
                     "  longhaul decision --existing-cluster my-cluster.yaml"})
     static final class Decision extends RunOptions {
         @Parameters(paramLabel = "FILE", arity = "0..1", description = "A study file, or a product's configuration file, such as"
-                + " vault.hcl, whose timing settings are tested.")
+                + " vault.hcl, whose settings are tested.")
         private Optional<Path> file = Optional.empty();
 
         @Mixin

@@ -71,7 +71,7 @@ abstract class RunOptions implements Callable<Integer>, Flags.TakesProperties {
         Optional<ConfigurationFile> configuration = configuration();
         configuration.ifPresent(file -> ConfigurationRun.apply(file, properties.given, System.out::println));
         if (plan) {
-            RunConfig run = config(properties.parsed(), System.nanoTime());
+            RunConfig run = config(properties.parsed().configuredBy(configuration), System.nanoTime());
             TopologyText.print(run, System.out);
             configuration.ifPresent(file -> ConfigurationRun.compare(file, run, System.out::println));
             System.out.println(new PlanText(run).whole());
@@ -83,7 +83,7 @@ abstract class RunOptions implements Callable<Integer>, Flags.TakesProperties {
         }
         spark().refuseWithoutSpark();
         ShardProcess.join();
-        RunConfig run = config(properties.parsed(), System.nanoTime());
+        RunConfig run = config(properties.parsed().configuredBy(configuration), System.nanoTime());
         Writable.directory("--runs", runs);
         TopologyText.print(run, System.out);
         configuration.ifPresent(file -> ConfigurationRun.compare(file, run, System.out::println));

@@ -7,6 +7,7 @@ import dev.longhaul.chaos.input.Differences;
 import dev.longhaul.chaos.input.RunConfig;
 import dev.longhaul.chaos.input.RunProperties;
 import dev.longhaul.chaos.product.descriptor.ConfigurationFile;
+import dev.longhaul.chaos.product.descriptor.SystemDescriptor;
 import dev.longhaul.chaos.product.descriptor.SystemFiles;
 import dev.longhaul.chaos.runner.Experiment;
 import dev.longhaul.results.record.RunEvent;
@@ -20,6 +21,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -52,17 +54,11 @@ class ConfigurationRunTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
-            "bootstrap: {dcs: {synchronous_mode: quorum}} | | synchronous_mode is quorum in your "
-                    + "file, but true in patroni-synchronous",
-            "loop_wait: 10 | systems=patroni-strict | synchronous_mode_strict is false by default, "
-                    + "but true in",
-            "loop_wait: 10 | options=strict-database | synchronous_mode is false by default, but "
-                    + "true in",
-            "storage raft { path = \"/var/lib/bao\" } | systems=openbao | disable_standby_reads is "
-                    + "false by default, but true",
+            "bootstrap: {dcs: {pause: true}} | | pause is true in your file, but false in patroni",
+            "loop_wait: 10 | options=strict-database | use_pg_rewind is false by default, but true in",
+            "bootstrap: {dcs: {postgresql: {parameters: {wal_sender_timeout: hunter2}}}} | | wal_sender_timeout is "
+                    + "set in your file, but 60s in patroni",
             "storage raft {} seal awskms { a = \"hunter2\" } | | seal is set in your file, but shamir in vault",
-            "etcd --election-timeout=900 --pre-vote=false | | pre-vote is false in your file, but "
-                    + "true in etcd",
             "ETCD_ELECTION_TIMEOUT=900 ETCD_UNSAFE_NO_FSYNC=1 | cluster=simulated | the simulation "
                     + "ignores it",
             "docker run etcd:v3.4.15 etcd --election-timeout=900 | | Version 3.4.15 runs without pre-vote, but etcd",
@@ -77,14 +73,40 @@ class ConfigurationRunTest {
         ConfigurationFile file = ConfigurationFile.read(file(text));
         List<String> console = new ArrayList<>();
         ConfigurationRun.apply(file, given, console::add);
-        RunConfig run = config(given);
+        RunConfig run = config(given, Optional.of(file));
 
         ConfigurationRun.compare(file, run, console::add);
 
         assertThat(String.join(" ", console).replaceAll(" +", " ")).contains(expected).doesNotContain("hunter2");
         assertThat(run.warnings())
                 .anyMatch(note -> note.startsWith(RunEvent.Note.DIFFERENCE) && note.contains(expected))
-                .anyMatch(note -> note.startsWith("Only the timing settings of "));
+                .anyMatch(note -> note.startsWith("The settings of "));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {
+            "bootstrap: {dcs: {synchronous_mode: quorum}} | | patroni.synchronous_mode | quorum",
+            "bootstrap: {dcs: {postgresql: {parameters: {wal_sender_timeout: 5s}}}} | | "
+                    + "postgresql.wal_sender_timeout | 5s",
+            "loop_wait: 10 | systems=patroni-strict | patroni.synchronous_mode_strict | false",
+            "loop_wait: 10 | options=strict-database | patroni.synchronous_mode | false",
+            "storage raft { path = \"/var/lib/bao\" } | systems=openbao | openbao.disable_standby_reads | false",
+            "etcd --election-timeout=900 --pre-vote=false | | etcd.pre-vote | false"})
+    void aRunOfAFileHasItsSettings(String text, String property, String key, String value) throws IOException {
+        Map<String, String> given = new TreeMap<>();
+        if (property != null) {
+            given.put(property.split("=")[0], property.split("=")[1]);
+        }
+        ConfigurationFile file = ConfigurationFile.read(file(text));
+        ConfigurationRun.apply(file, given, line -> {});
+
+        RunConfig run = config(given, Optional.of(file));
+
+        SystemDescriptor system = run.others().getFirst().descriptor();
+        assertThat(system.settings().listed()).anyMatch(one -> one.key().equals(key) && one.value().equals(value));
+        assertThat(system.title()).isEqualTo(system.name() + " with the settings of etcd.conf.yml");
+        assertThat(Differences.of(run, file.reading())).noneMatch(one -> one.startsWith(key.split("\\.")[1] + " "));
+        assertThat(run.command()).contains(file.file().toString());
     }
 
     @Test
@@ -107,9 +129,13 @@ class ConfigurationRunTest {
     }
 
     private static RunConfig config(Map<String, String> given) {
+        return config(given, Optional.empty());
+    }
+
+    private static RunConfig config(Map<String, String> given, Optional<ConfigurationFile> file) {
         Map<String, String> all = new TreeMap<>(given);
         all.put("regions", "us-eu-ap");
-        return new RunCommand().config(new RunProperties(all), 1);
+        return new RunCommand().config(new RunProperties(all).configuredBy(file), 1);
     }
 
     @ParameterizedTest

@@ -115,7 +115,7 @@ class StudyTest {
                 .containsExactly(2000L, 2000L, 1000L, 1000L, 2000L);
         assertThat(Plan.of(run).cells()).filteredOn(cell -> run.isCurrent(cell.cell()))
                 .extracting(cell -> cell.cell().system()).containsExactlyInAnyOrder("config", "keys");
-        assertThat(run.warnings()).anyMatch(text -> text.contains("Only the timing settings of bao.hcl"));
+        assertThat(run.warnings()).anyMatch(text -> text.contains("The settings of bao.hcl were tested"));
     }
 
     @Test

@@ -5,10 +5,11 @@ import dev.longhaul.chaos.product.cluster.DescribedSystem;
 import dev.longhaul.chaos.product.descriptor.ConfigurationFile;
 import dev.longhaul.chaos.product.descriptor.ProcessKind;
 import dev.longhaul.chaos.product.descriptor.SysctlForms;
-import dev.longhaul.chaos.product.tuning.Terms;
+import dev.longhaul.chaos.product.tuning.StatedSetting;
 import dev.longhaul.regions.ProcessSites;
 import dev.longhaul.regions.SpareSites;
 import dev.longhaul.regions.World;
+import dev.longhaul.results.record.SystemRecord.Setting.Source;
 import dev.longhaul.text.BadFile;
 import dev.longhaul.text.Doubts;
 import dev.longhaul.text.Nearest;
@@ -26,14 +27,14 @@ import java.util.stream.Stream;
 /**
  * One entry under {@code candidates} in a {@link Study}.
  *
- * @param configuration the user's own file, from which it takes its timeouts
+ * @param configuration the user's own file, from which it takes its settings
  */
 record Candidate(SystemChoice system, Optional<ConfigurationFile> configuration, Fields keys) {
     private static final String CONFIG = "config";
     private static final String SYSTEM = OptionChoices.SYSTEM;
     private static final String TIMEOUTS = "timeouts";
     private static final List<String> KEYS = List.of(SYSTEM, ProcessChoices.VERSION, CONFIG, TIMEOUTS,
-            ProcessSites.KEY, ProcessSites.NODES, SysctlForms.KEY);
+            ProcessSites.KEY, ProcessSites.NODES, SysctlForms.KEY, StatedSetting.KEY);
 
     /** Reads a name, a path or the keys of a deployment. */
     static Candidate read(Path study, Fields all, String title, String name) {
@@ -103,7 +104,7 @@ record Candidate(SystemChoice system, Optional<ConfigurationFile> configuration,
 
     private static Candidate ofKeys(Fields keys, String name, String title, Path folder) {
         if (!keys.has(CONFIG)) {
-            SystemChoice system = OptionChoices.withKeys(base(keys, folder).called(name, title), keys);
+            SystemChoice system = OptionChoices.withKeys(base(keys, folder).called(name, title), keys, Source.STUDY);
             return new Candidate(system, Optional.empty(), keys);
         }
         if (keys.has(TIMEOUTS)) {
@@ -121,7 +122,7 @@ record Candidate(SystemChoice system, Optional<ConfigurationFile> configuration,
             throw keys.error(SYSTEM, keys.text(CONFIG) + " configures " + file.reading().tuning().title() + ", which '"
                     + keys.text(SYSTEM) + "' does not run. Change or remove one of the two keys.");
         }
-        SystemChoice system = OptionChoices.withKeys(withFile(base, file).called(name, title), keys);
+        SystemChoice system = OptionChoices.withKeys(withFile(base, file).called(name, title), keys, Source.STUDY);
         return new Candidate(system, Optional.of(file), keys);
     }
 
@@ -140,14 +141,8 @@ record Candidate(SystemChoice system, Optional<ConfigurationFile> configuration,
     }
 
     private static SystemChoice withFile(SystemChoice base, ConfigurationFile file) {
-        DescribedSystem system = base.described().orElseThrow();
-        String timeouts = file.timeouts().terms();
-        // Spelled out, the product's defaults override the timeouts of a tuned variant.
-        if (timeouts.isEmpty() && !system.name().equals(file.reading().system())) {
-            timeouts = Terms.text(file.reading().tuning().defaults());
-        }
-        return new SystemChoice(base.described(),
-                List.of(SystemChoices.setting(system, timeouts.isEmpty() ? SystemChoices.SHIPPED : timeouts)),
+        SystemChoice system = SettingChoices.ofFile(base, file);
+        return new SystemChoice(system.described(), system.timeouts(),
                 base.option().map(sites -> sites.withDcsHosts(file.reading().others().lockMembers())));
     }
 
@@ -181,7 +176,7 @@ record Candidate(SystemChoice system, Optional<ConfigurationFile> configuration,
         differences.forEach(Differences::report);
         file.warnings().stream().filter(text -> !differences.contains(text)).forEach(Warnings::add);
         run.markCurrent(system.name(), tested.get().nodeTimeouts(tested.get().timeouts().get(0)));
-        run.note("Only the timing settings of " + file.file().getFileName() + " were tested. " + file.unused());
+        run.note("The settings of " + file.file().getFileName() + " were tested. " + file.unused());
     }
 
     /** Unlike a deployment's file, the study knows the names of its sites, and may mean them. */

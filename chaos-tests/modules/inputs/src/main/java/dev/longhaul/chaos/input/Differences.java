@@ -137,6 +137,9 @@ public final class Differences {
 
     /** Returns a system's other settings; empty if it is not the file's product. */
     public static Optional<OtherSettings> tested(TuningReading file, SystemChoice system) {
+        if (file.untimed().isPresent()) {
+            return system.described().flatMap(product -> NodeTiming.untimed(product.descriptor(), file.tuning()));
+        }
         return system.described().flatMap(product -> NodeTiming.others(product.descriptor(), file.tuning(),
                 system.timeouts().stream().findFirst()));
     }
@@ -149,10 +152,6 @@ public final class Differences {
         List<String> all = new ArrayList<>(system.timersOnly()
                 ? file.others().unsimulated()
                 : file.others().differences(tested.get(), system.name()));
-        if (system.running().filter(product -> !product.name().equals(file.system())).isPresent()
-                && !run.values().has(Settings.STUDY)) {
-            all.add("Your file is closest to " + file.system() + ", but the run tests " + system.name() + ".");
-        }
         all.addAll(ofSize(file, run.worlds().stream().map(system::place).toList()));
         file.others().lockMembers().ifPresent(size -> all.addAll(Quorums.differences(system, run.worlds(), size)));
         return all;

@@ -4,8 +4,10 @@ import dev.longhaul.chaos.input.layout.SitePlan;
 import dev.longhaul.chaos.product.cluster.DescribedSystem;
 import dev.longhaul.chaos.product.descriptor.ProjectFiles;
 import dev.longhaul.chaos.product.descriptor.SysctlForms;
+import dev.longhaul.chaos.product.tuning.StatedSetting;
 import dev.longhaul.regions.ProcessSites;
 import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.SystemRecord.Setting.Source;
 import dev.longhaul.results.record.Timeouts;
 import dev.longhaul.text.UserPaths;
 import dev.longhaul.text.yaml.Fields;
@@ -22,7 +24,7 @@ final class OptionChoices {
     static final String SYSTEM = "system";
     private static final String ALL = "all";
     private static final List<String> KEYS = List.of("title", SYSTEM, ProcessChoices.VERSION, "timeouts",
-            ProcessSites.KEY, ProcessSites.NODES, SysctlForms.KEY);
+            ProcessSites.KEY, ProcessSites.NODES, SysctlForms.KEY, StatedSetting.KEY);
 
     private OptionChoices() {
     }
@@ -68,7 +70,8 @@ final class OptionChoices {
 
     private static SystemChoice read(String file, String name, Yaml document, Optional<Path> folder) {
         Fields fields = Fields.of(file, "", document, KEYS);
-        return withKeys(base(fields, fields.text(SYSTEM), folder).called(name, fields.text("title")), fields);
+        SystemChoice base = base(fields, fields.text(SYSTEM), folder).called(name, fields.text("title"));
+        return withKeys(base, fields, Source.SHIPPED);
     }
 
     /**
@@ -93,7 +96,7 @@ final class OptionChoices {
     }
 
     /** Returns a product or a deployment as the keys of a deployment or a candidate change it. */
-    static SystemChoice withKeys(SystemChoice base, Fields fields) {
+    static SystemChoice withKeys(SystemChoice base, Fields fields, Source source) {
         DescribedSystem system = ProcessChoices.withVersions(fields, base.described().orElseThrow())
                 .withSysctls(SysctlForms.read(fields));
         if (system.isBuiltIn() && fields.has(SysctlForms.KEY)) {
@@ -101,7 +104,8 @@ final class OptionChoices {
         }
         List<Timeouts> timeouts = fields.has("timeouts") ? List.of(setting(system, fields)) : base.timeouts();
         SitePlan sites = base.option().orElseThrow().with(ProcessChoices.sites(fields, system.descriptor()));
-        return new SystemChoice(Optional.of(system), timeouts, Optional.of(sites));
+        return SettingChoices.apply(new SystemChoice(Optional.of(system), timeouts, Optional.of(sites)), fields,
+                source);
     }
 
     private static Timeouts setting(DescribedSystem system, Fields fields) {

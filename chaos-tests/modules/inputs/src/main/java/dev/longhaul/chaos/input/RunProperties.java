@@ -2,6 +2,7 @@ package dev.longhaul.chaos.input;
 
 import dev.longhaul.chaos.container.LinkServer;
 import dev.longhaul.chaos.product.descriptor.ComposeFile;
+import dev.longhaul.chaos.product.descriptor.ConfigurationFile;
 import dev.longhaul.regions.CloudSites;
 import dev.longhaul.text.UserPaths;
 import dev.longhaul.text.Warnings;
@@ -28,6 +29,7 @@ public final class RunProperties {
     private final Map<String, String> unknown = new TreeMap<>();
     /** Whether the command that repeats a run is Maven's. A release archive has only the launcher. */
     private final boolean maven;
+    private Optional<ConfigurationFile> configuration = Optional.empty();
 
     /**
      * @param all properties of any origin; those of other programs are ignored
@@ -48,6 +50,12 @@ public final class RunProperties {
                 unknown.put(name, value);
             }
         });
+    }
+
+    /** Gives the products of a run the settings of the user's own file. Its timeouts are among the properties. */
+    public RunProperties configuredBy(Optional<ConfigurationFile> file) {
+        configuration = file;
+        return this;
     }
 
     public static RunProperties ofCommandLine(Map<String, String> all) {
@@ -154,6 +162,7 @@ public final class RunProperties {
     private RunConfig read(String program, Function<RunConfigReader, RunConfig> reading) {
         try {
             SettingValues values = new SettingValues(given);
+            values.file = configuration;
             return Warnings.collecting(values.warnings::add, () -> reading.apply(new RunConfigReader(values,
                     commandWithoutSeed(program), links -> with(links).read(program, reading))));
         } catch (BadChoice wrong) {
@@ -170,11 +179,12 @@ public final class RunProperties {
     private RunProperties with(LinkServer links) {
         Map<String, String> all = new TreeMap<>(given);
         all.put(Settings.LINKS.name(), links.text());
-        return new RunProperties(all);
+        return new RunProperties(all).configuredBy(configuration);
     }
 
     private String commandWithoutSeed(String program) {
         StringBuilder line = new StringBuilder(program);
+        configuration.ifPresent(file -> line.append(' ').append(quoted(file.file().toString())));
         given.forEach((name, value) -> {
             if (!name.equals(Settings.SEED.name()) && !name.equals(Settings.VERBOSE.name())) {
                 // A list of sites means the same without spaces and brackets, which a shell would interpret.

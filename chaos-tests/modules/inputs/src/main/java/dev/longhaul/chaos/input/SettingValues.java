@@ -1,6 +1,7 @@
 package dev.longhaul.chaos.input;
 
 import dev.longhaul.chaos.input.Setting.Rule;
+import dev.longhaul.chaos.product.descriptor.ConfigurationFile;
 import dev.longhaul.results.record.Timeouts;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -23,6 +24,8 @@ public final class SettingValues {
     final Set<String> warnings = new LinkedHashSet<>();
     /** The timeouts from the user's configuration file, by system. */
     final Map<String, Timeouts> current = new HashMap<>();
+    /** The configuration file that the command line names. */
+    Optional<ConfigurationFile> file = Optional.empty();
     private final Map<String, String> given;
     private final Map<String, String> defaults = new HashMap<>();
     private final Set<Mode> modes = new HashSet<>();

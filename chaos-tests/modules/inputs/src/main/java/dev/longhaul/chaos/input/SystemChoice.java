@@ -256,7 +256,7 @@ public record SystemChoice(Optional<DescribedSystem> described, List<Timeouts> t
         List<RoleRecord> roles = new ArrayList<>(
                 List.of(new RoleRecord(List.of(ServiceInstance.NODE), !system.roles().leaderless())));
         // A placement makes the first supporting process of its kind the primary.
-        system.procedures().placement().filter(placed -> !placed.kind().equals(system.nodes().name()))
+        system.placement().filter(placed -> !placed.kind().equals(system.nodes().name()))
                 .ifPresent(placed -> roles.add(new RoleRecord(List.of(placed.kind() + "-1"), false)));
         system.processes().stream().skip(1)
                 .forEach(kind -> roles.add(new RoleRecord(List.of(kind.name()), false).voting(kind.quorum())));
@@ -273,10 +273,10 @@ public record SystemChoice(Optional<DescribedSystem> described, List<Timeouts> t
     /** Returns a node of the region in which the descriptor's placement puts the leader, if that applies. */
     private OptionalInt home(World placed) {
         SystemDescriptor system = described.orElseThrow().descriptor();
-        if (system.procedures().placement().isEmpty()) {
+        if (system.placement().isEmpty()) {
             return OptionalInt.empty();
         }
-        Procedures.Placement placement = system.procedures().placement().get();
+        Procedures.Placement placement = system.placement().get();
         List<String> regions = placement.kind().equals(system.nodes().name())
                 ? placed.nodes()
                 : instances(placed).stream().filter(one -> one.kind().equals(placement.kind()))

@@ -47,6 +47,7 @@ final class SystemChoices {
         refuseSameName(names, systems);
         values.find(Settings.OPTIONS).ifPresent(words -> systems.addAll(OptionChoices.of(words)));
         TermChoices.apply(timeouts, systems);
+        values.file.ifPresent(file -> systems.replaceAll(system -> SettingChoices.ofRun(system, file)));
         if (onlyDeployments) {
             values.ignore(Settings.SYSTEMS);
             if (timeouts.stream().noneMatch(Terms::is)) {

@@ -79,7 +79,8 @@ class SupportingTargetsTest {
 
         assertThat(deployment.timeouts()).containsExactly(barbican.timeouts());
         assertThat(barbican.reading().others()
-                .differences(Differences.tested(barbican.reading(), deployment).orElseThrow(), "")).isEmpty();
+                .differences(Differences.tested(barbican.reading(), deployment).orElseThrow(), ""))
+                .allMatch(difference -> difference.startsWith("wal_keep_size "));
         assertThat(proxy.apply(own.processes().get(3).files().get("/haproxy.cfg").text())).hasSize(7)
                 .isEqualTo(proxy.apply(Files.readString(Path.of("compose/barbican/haproxy.cfg"))));
     }

@@ -21,6 +21,7 @@ import dev.longhaul.chaos.input.SystemChoice;
 import dev.longhaul.chaos.input.schedule.Action;
 import dev.longhaul.chaos.product.cluster.DescribedSystem;
 import dev.longhaul.chaos.product.descriptor.DisabledFeatures;
+import dev.longhaul.chaos.product.descriptor.NodeTiming;
 import dev.longhaul.chaos.product.descriptor.ProcessKind;
 import dev.longhaul.chaos.product.descriptor.SystemDescriptor;
 import dev.longhaul.chaos.random.Streams;
@@ -178,7 +179,11 @@ public final class RunSystems {
         others.put(of.name(), new DescribedSystem(of, images.stream().map(Image::name).toList()));
         List<ImageRecord> recorded = images.stream().filter(image -> !image.name().isEmpty()).map(Image::productRecord)
                 .distinct().toList();
+        Map<String, List<SystemRecord.Setting>> settings = new TreeMap<>();
+        chosen.forEach(timeouts -> settings.put(timeouts.label(), NodeTiming.listed(of, timeouts)));
+        settings.values().removeIf(List::isEmpty);
         records.add(record(system, backend.links(system.isBuiltIn()), chosen).withImages(recorded)
+                .withProductSettings(settings)
                 .withSysctls(setsSysctls ? of.file() : "", of.sysctls())
                 .withServices(of.packaging().services()).withDisabled(DisabledFeatures.of(of)));
     }

@@ -45,6 +45,7 @@ import javax.net.ssl.SSLContext;
 /** A cluster that Longhaul starts from a descriptor: it launches the processes, keeps their logs and runs the setup. */
 public final class DescribedDeployment extends DescribedNodes {
     private final List<String> images;
+    private final SettingChecks settings;
     private final Set<Watch.Running> running = ConcurrentHashMap.newKeySet();
     private final Map<Integer, DescribedWatch> lives = new ConcurrentHashMap<>();
     /** Each node's variables. Of those that a poll can use, only the secrets ever change. */
@@ -57,6 +58,7 @@ public final class DescribedDeployment extends DescribedNodes {
     public DescribedDeployment(ClusterNames names, List<String> images, Optional<SSLContext> trust) {
         super(names, trust);
         this.images = List.copyOf(images);
+        settings = new SettingChecks(names);
     }
 
     @Override
@@ -72,7 +74,7 @@ public final class DescribedDeployment extends DescribedNodes {
     @Override
     public void reportTo(Observer observer) {
         super.reportTo(observer);
-        placement = system.procedures().placement()
+        placement = system.placement()
                 .flatMap(command -> DescribedPlacement.of(command, names, ground, observer));
     }
 
@@ -83,13 +85,15 @@ public final class DescribedDeployment extends DescribedNodes {
 
     @Override
     public Consumer<String> log(int process) {
-        Consumer<String> keep = logs.map(kept -> kept.nextStart(process)).orElse(line -> {});
+        Consumer<String> keep = logs.map(kept -> kept.nextStart(process)).orElse(line -> {})
+                .andThen(settings.log(process));
         return names.isFilled() ? keep.andThen(store.log(process)) : keep;
     }
 
     @Override
     public Optional<String> explain(int process) {
-        return logs.map(kept -> kept.explain(process));
+        String rejected = settings.rejection().map(why -> ": " + why.text()).orElse("");
+        return logs.map(kept -> rejected + kept.explain(process));
     }
 
     /** Before the setup has ended, a log may have secrets that Longhaul does not know yet. */
@@ -99,7 +103,8 @@ public final class DescribedDeployment extends DescribedNodes {
     }
 
     /** Adds what the logs say. A mistake in the descriptor only gets their location: its cause is not in them. */
-    private SystemFailure explained(SystemFailure failure) {
+    private SystemFailure explained(SystemFailure found) {
+        SystemFailure failure = settings.rejection().<SystemFailure>map(DescriptorFailure::new).orElse(found);
         return logs.map(kept -> failure instanceof DescriptorFailure
                 ? new DescriptorFailure(failure.reason().quoting(kept.location()))
                 : new SystemFailure(failure.reason().quoting(cause(kept)), failure.getCause())).orElse(failure);
@@ -128,12 +133,14 @@ public final class DescribedDeployment extends DescribedNodes {
             names.fillArguments().forEach(word -> command.add(word.with(values)));
             store.arguments(process).forEach(word -> command.add(word.with(values)));
         }
+        command.addAll(system.settings().arguments(kind.name()));
         Map<String, String> environment = filled(kind.environment(), values);
         environment.putAll(filled(role.environment(), values));
         int program = kind.isBuiltIn() ? 0 : 1;
         return new Launch(images.get(system.processes().indexOf(kind)), command.subList(0, program),
                 command.subList(program, command.size()),
-                environment, filled(kind.files(), values), kind.user().orElse(""),
+                system.settings().environment(kind.name(), environment),
+                system.settings().files(kind.name(), filled(kind.files(), values)), kind.user().orElse(""),
                 kind.capabilities());
     }
 
@@ -225,7 +232,10 @@ public final class DescribedDeployment extends DescribedNodes {
 
     @Override
     public void setUp() {
-        whileAllRun(setUp::run);
+        whileAllRun(goesOn -> {
+            setUp.run(goesOn);
+            settings.confirm();
+        });
         usable = true;
     }
 
@@ -235,7 +245,7 @@ public final class DescribedDeployment extends DescribedNodes {
 
     private void whileAllRun(Requests requests) {
         try {
-            requests.send(() -> running.stream().allMatch(Watch.Running::alive));
+            requests.send(() -> settings.rejection().isEmpty() && running.stream().allMatch(Watch.Running::alive));
         } catch (SystemFailure failure) {
             throw explained(failure);
         } catch (InterruptedException interrupted) {

@@ -15,6 +15,7 @@ import dev.longhaul.chaos.product.descriptor.SystemFiles;
 import dev.longhaul.chaos.product.descriptor.Timing;
 import dev.longhaul.chaos.product.request.ClusterNames;
 import dev.longhaul.chaos.product.request.NodeCertificate;
+import dev.longhaul.chaos.product.tuning.ProductSettings;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.regions.NodeRole;
 import dev.longhaul.regions.SpareSites;
@@ -164,6 +165,11 @@ public record DescribedSystem(SystemDescriptor descriptor, List<String> images) 
     /** See {@link SystemDescriptor#withVersion}. */
     public DescribedSystem withVersion(String process, String release) {
         return of(descriptor.withVersion(process, release));
+    }
+
+    /** See {@link SystemDescriptor#withSettings}. */
+    public DescribedSystem withSettings(ProductSettings settings) {
+        return new DescribedSystem(descriptor.withSettings(settings), images);
     }
 
     /** Returns this system with further sysctls for all its processes. */

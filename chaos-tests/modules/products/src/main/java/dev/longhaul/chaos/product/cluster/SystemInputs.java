@@ -9,6 +9,8 @@ import dev.longhaul.chaos.product.descriptor.KubernetesPlacement;
 import dev.longhaul.chaos.product.descriptor.Libraries;
 import dev.longhaul.chaos.product.descriptor.SystemDescriptor;
 import dev.longhaul.chaos.product.descriptor.SystemFiles;
+import dev.longhaul.chaos.product.tuning.SettingPlace;
+import dev.longhaul.chaos.product.tuning.StatedSetting;
 import dev.longhaul.text.yaml.Yaml;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +25,7 @@ import java.util.stream.Stream;
 public final class SystemInputs {
     /** These keys only label a system, or lead to something that has its own digest or record. */
     private static final Set<String> NEUTRAL = Set.of("name", "title", "licence", "category", "tried", "compose",
-            "directory", "variables", "profiles", "topology", "storesData");
+            "directory", "variables", "profiles", "topology", "storesData", SettingPlace.KEY, StatedSetting.KEY);
     private static final String PROCESSES = "processes";
     private static final Set<String> RELEASE_FILES = Set.of("chart", "values", "manifests");
 
@@ -40,6 +42,8 @@ public final class SystemInputs {
                 keys.put(key, Digest.of(part).orReleased(Digest.of(asReleased(Digest.json(part)))));
             }
         });
+        system.settings().written()
+                .forEach(choice -> keys.put(choice.setting().key(), Digest.of(choice.setting().value())));
         inputs.put("the descriptor of " + system.name(), keys);
         system.packaging().digests().forEach((kind, parts) -> inputs.put(kind + " of " + system.name(), parts));
         Map<String, Digest> files = new TreeMap<>();

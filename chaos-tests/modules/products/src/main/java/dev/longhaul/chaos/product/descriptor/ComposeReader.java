@@ -9,6 +9,7 @@ import dev.longhaul.chaos.container.kubernetes.Kubernetes;
 import dev.longhaul.chaos.product.descriptor.ComposeFile.Endpoint;
 import dev.longhaul.chaos.product.descriptor.Operation.Kind;
 import dev.longhaul.chaos.product.descriptor.SystemDescriptor.RoleSources;
+import dev.longhaul.chaos.product.tuning.ProductSettings;
 import dev.longhaul.regions.World;
 import dev.longhaul.text.Nearest;
 import dev.longhaul.text.UserPaths;
@@ -146,7 +147,7 @@ final class ComposeReader {
                         stack.services().stream().collect(Collectors.toMap(ComposeService::name, this::images)))),
                 Procedures.only(ApplicationForms.read(file, spots, clients, write.ask(), secrets),
                         NamedProcedures.read(file), setup),
-                Forms.optional(file, "category", file::text).orElse(""))
+                Forms.optional(file, "category", file::text).orElse(""), ProductSettings.NONE)
                 .in(path.getParent());
     }
 

@@ -61,6 +61,18 @@ public final class ConfigurationFile {
                 : unknown(file));
     }
 
+    /** Like {@link #read}, for a command that judges only the timing settings. */
+    public static ConfigurationFile readTimed(Path file) {
+        return read(file).timed();
+    }
+
+    private ConfigurationFile timed() {
+        if (reading.untimed().isPresent()) {
+            throw new BadFile(name() + ": " + reading.untimed().get());
+        }
+        return this;
+    }
+
     /** Like {@link #read}, but empty for a file that may be one of Longhaul's own. */
     public static Optional<ConfigurationFile> find(Path file) {
         Source source = source(file);
@@ -82,7 +94,7 @@ public final class ConfigurationFile {
     /** For settings that were read from a project's files. */
     public static ConfigurationFile ofProject(List<Path> files, TuningReading reading, List<String> remarks,
             Optional<LockServers> lockServers) {
-        return new ConfigurationFile(files, reading, remarks, true, lockServers);
+        return new ConfigurationFile(files, reading, remarks, true, lockServers).timed();
     }
 
     public static boolean isCompose(Path file) {
@@ -162,7 +174,8 @@ public final class ConfigurationFile {
     /** Each setting, with its place and its default. */
     public List<String> settings() {
         List<String> lines = new ArrayList<>();
-        reading.values().forEach((name, value) -> {
+        Map<String, Long> timing = reading.untimed().isPresent() ? Map.of() : reading.values();
+        timing.forEach((name, value) -> {
             long usual = tuning.defaults().get(name);
             TuningReading.Found found = reading.found().get(name);
             String absent = reading.isUnknown(name)

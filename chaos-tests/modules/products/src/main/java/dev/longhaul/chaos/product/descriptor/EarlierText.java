@@ -28,6 +28,7 @@ public final class EarlierText {
             Map.entry("        trap 'kill $!; wait $!; exit' TERM INT\n", ""),
             Map.entry("        trap 'kill -INT $!; wait $!; exit' TERM INT\n", ""),
             Map.entry("        . /prefer.sh\n", ""),
+            Map.entry(" \"$@\"", ""),
             Map.entry("    quorum: yes\n", ""),
             Map.entry(
                     "          # Non-default: otherwise only two idle connections are kept, and each new one "

@@ -47,9 +47,10 @@ final class ManualForms {
 
     Optional<Procedures.Placement> placement(Fields fields) {
         return Forms.optional(fields, "placement", key -> {
-            Fields placement = fields.fields(key, "of", "sharedRegion", "run");
+            Fields placement = fields.fields(key, "of", "sharedRegion", "run", "if");
             String kind = placement.word("of", kinds);
-            return new Procedures.Placement(kind, Forms.yes(placement, "sharedRegion"), command(placement, kind));
+            return new Procedures.Placement(kind, Forms.yes(placement, "sharedRegion"), command(placement, kind),
+                    Forms.optional(placement, "if", placement::text));
         });
     }
 

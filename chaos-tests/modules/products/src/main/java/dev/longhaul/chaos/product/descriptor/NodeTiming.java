@@ -1,10 +1,13 @@
 package dev.longhaul.chaos.product.descriptor;
 
 import dev.longhaul.chaos.product.tuning.OtherSettings;
+import dev.longhaul.chaos.product.tuning.SettingPlace;
 import dev.longhaul.chaos.product.tuning.Source;
+import dev.longhaul.chaos.product.tuning.StatedSetting;
 import dev.longhaul.chaos.product.tuning.Terms;
 import dev.longhaul.chaos.product.tuning.Tuning;
 import dev.longhaul.chaos.product.tuning.TuningReading;
+import dev.longhaul.results.record.SystemRecord.Setting;
 import dev.longhaul.results.record.Timeouts;
 import dev.longhaul.text.BadFile;
 import dev.longhaul.text.Nearest;
@@ -59,16 +62,94 @@ public record NodeTiming(Tuning tuning, Timeouts shipped, Map<String, Long> valu
         try {
             return system.timing().flatMap(Timing::settings).filter(own -> own.tuning.title().equals(product.title()))
                     .map(own -> read(product, system.processes(), product.text(switches), product.arguments(switches))
-                            .others().inVersion(system.version()));
+                            .others().inVersion(system.version()).with(system.settings()));
         } catch (BadFile unclear) {
             return Optional.empty();
         }
     }
 
-    private static TuningReading read(Tuning tuning, List<ProcessKind> processes, String text, List<String> arguments) {
-        List<ProcessKind> tuned = processes.stream()
+    /** For a product whose own timing settings do not govern failover: those of nodes with the same storage. */
+    public static Optional<OtherSettings> untimed(SystemDescriptor system, Tuning product) {
+        try {
+            TuningReading nodes = read(product, List.of(system.nodes()), "", List.of());
+            return nodes.untimed().map(any -> nodes.others().inVersion(system.version()).with(system.settings()));
+        } catch (BadFile unclear) {
+            return Optional.empty();
+        }
+    }
+
+    private static List<ProcessKind> tuned(List<ProcessKind> processes) {
+        return processes.stream()
                 .filter(kind -> kind.files().values().stream().anyMatch(file -> file.text().contains(PLACEHOLDER)))
                 .toList();
+    }
+
+    /** What users call the program that has a system's timing settings. */
+    private static String program(SystemDescriptor system) {
+        String process = tuned(system.processes()).stream().findFirst().orElse(system.nodes()).name();
+        return system.settings().places().stream().filter(place -> place.process().equals(process))
+                .map(SettingPlace::name).findFirst().orElse(process);
+    }
+
+    /** Returns the timing setting that a key under {@code settings} names, if it names one. */
+    public static Optional<String> name(SystemDescriptor system, String key) {
+        String prefix = program(system) + ".";
+        String name = key.startsWith(prefix) ? key.substring(prefix.length()) : key;
+        return system.timing().flatMap(Timing::settings).flatMap(own -> own.tuning.nameAtPath(name));
+    }
+
+    /** The timeouts that Longhaul expects would not follow a timing setting under a descriptor's own key. */
+    static void refuse(SystemDescriptor system, List<StatedSetting> stated) {
+        for (StatedSetting entry : stated) {
+            if (entry.value().isPresent() && name(system, entry.key()).isPresent()) {
+                throw entry.error("this is a timing setting. Set it in a deployment or a study.");
+            }
+        }
+    }
+
+    /** Returns the timing settings and switches of nodes with these timeouts, as far as they are known. */
+    public static Map<String, Long> values(SystemDescriptor system, Timeouts chosen) {
+        Timing timing = system.timing().orElseThrow();
+        Map<String, Long> values = new LinkedHashMap<>();
+        if (timing.settings().isEmpty()) {
+            return values;
+        }
+        NodeTiming own = timing.settings().get();
+        if (chosen.terms().isEmpty() && !chosen.equals(timing.usual())) {
+            values.putAll(own.tuning.ofRange(chosen));
+        } else {
+            values.putAll(own.values);
+        }
+        own.tuning.switches().forEach(name -> values.put(name, system.settings().isOn(name) ? 1L : 0L));
+        values.putAll(Terms.parse(chosen.terms()));
+        return values;
+    }
+
+    /** Returns a timing setting as a run stores it. */
+    public static Setting setting(SystemDescriptor system, String name, long value, String reason,
+            Setting.Source source) {
+        Tuning tuning = system.timing().flatMap(Timing::settings).orElseThrow().tuning;
+        boolean isSwitch = tuning.switches().contains(name);
+        return new Setting(program(system), name, isSwitch ? String.valueOf(value != 0) : String.valueOf(value),
+                isSwitch ? "false" : tuning.defaults().get(name).toString(), reason, source);
+    }
+
+    /** Returns the chosen and non-default settings of a configuration, after all of its timing settings. */
+    public static List<Setting> listed(SystemDescriptor system, Timeouts chosen) {
+        Map<String, Long> shipped = values(system, system.timing().orElseThrow().usual());
+        Map<String, Setting> all = new LinkedHashMap<>();
+        values(system, chosen).forEach((name, value) -> {
+            Setting.Source source = value.equals(shipped.get(name)) ? Setting.Source.SHIPPED : Setting.Source.TIMEOUTS;
+            Setting actual = setting(system, name, value, "", source);
+            Setting stated = system.settings().timing().getOrDefault(name, actual);
+            all.put(actual.key(), stated.value().equals(actual.value()) ? stated : actual);
+        });
+        system.settings().listed().forEach(setting -> all.putIfAbsent(setting.key(), setting));
+        return List.copyOf(all.values());
+    }
+
+    private static TuningReading read(Tuning tuning, List<ProcessKind> processes, String text, List<String> arguments) {
+        List<ProcessKind> tuned = tuned(processes);
         List<Source> sources = new ArrayList<>();
         for (ProcessKind kind : tuned.isEmpty() ? processes : tuned) {
             sources.add(new Source("command", Stream.concat(kind.command().stream().map(word -> filled(word, text)),

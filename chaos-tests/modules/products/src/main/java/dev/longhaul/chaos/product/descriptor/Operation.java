@@ -29,6 +29,10 @@ public record Operation(Kind kind, boolean strict, Ask ask, List<Meaning> answer
         return new Operation(kind, strict, ask, answers, steps, names);
     }
 
+    Operation withStrict(boolean linearizable) {
+        return new Operation(kind, linearizable, ask, answers, steps, directHeaders);
+    }
+
     /** Returns its requests, in order. */
     public Stream<Ask> asks() {
         return steps.stream().map(RequestStep::ask);

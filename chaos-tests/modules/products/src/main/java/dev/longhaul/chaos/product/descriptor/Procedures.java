@@ -41,8 +41,9 @@ public record Procedures(Optional<Transfer> transfer, Filling filling, Optional<
      * A command for one process of a kind, whose region gets the primary.
      *
      * @param sharedRegion whether it is only for a process that shares its region with another of its kind
+     * @param setting the setting without which it does not apply
      */
-    public record Placement(String kind, boolean sharedRegion, List<Template> run) {
+    public record Placement(String kind, boolean sharedRegion, List<Template> run, Optional<String> setting) {
         /**
          * Returns the index of the process that runs the command; empty if the placement does not apply.
          *

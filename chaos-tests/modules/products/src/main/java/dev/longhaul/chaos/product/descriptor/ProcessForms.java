@@ -1,6 +1,7 @@
 package dev.longhaul.chaos.product.descriptor;
 
 import dev.longhaul.chaos.cluster.SystemUnderTest.Port;
+import dev.longhaul.chaos.product.tuning.SettingPlace;
 import dev.longhaul.text.Nearest;
 import dev.longhaul.text.yaml.Fields;
 import dev.longhaul.text.yaml.Yaml;
@@ -53,6 +54,30 @@ final class ProcessForms {
     /** After {@link #processes()}. */
     Map<String, TextList> lists() {
         return lists;
+    }
+
+    /** Reads where the processes take their settings. */
+    List<SettingPlace> places(List<ProcessKind> processes) {
+        if (!fields.has(SettingPlace.KEY)) {
+            return List.of();
+        }
+        Fields all = fields.fields(SettingPlace.KEY);
+        List<SettingPlace> places = new ArrayList<>();
+        for (String name : all.keys()) {
+            Fields place = all.fields(name, SettingPlace.KEYS.toArray(String[]::new));
+            String process = place.has("process") ? place.word("process", names) : name;
+            if (!names.contains(process)) {
+                throw all.error(name, "no process has this name. Add 'process' with one of: "
+                        + String.join(", ", names));
+            }
+            ProcessKind kind = processes.get(names.indexOf(process));
+            Map<String, String> files = new LinkedHashMap<>();
+            kind.files().forEach((path, text) -> files.put(path, text.text()));
+            List<String> launch = new ArrayList<>(kind.command().stream().map(Template::text).toList());
+            kind.environment().forEach((variable, value) -> launch.add(variable + "=" + value.text()));
+            places.add(SettingPlace.read(place, name, process, files, String.join("\n", launch)));
+        }
+        return places;
     }
 
     private boolean isOfNodes(String kind) {

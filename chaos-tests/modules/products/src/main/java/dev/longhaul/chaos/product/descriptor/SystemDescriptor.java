@@ -4,6 +4,7 @@ import dev.longhaul.chaos.client.LoadSite;
 import dev.longhaul.chaos.product.descriptor.Operation.Kind;
 import dev.longhaul.chaos.product.log.LogForm;
 import dev.longhaul.chaos.product.log.LogRule;
+import dev.longhaul.chaos.product.tuning.ProductSettings;
 import dev.longhaul.regions.NodeRole;
 import dev.longhaul.results.record.Reason;
 import dev.longhaul.results.record.Routing;
@@ -12,6 +13,7 @@ import dev.longhaul.results.record.Timeouts;
 import dev.longhaul.text.yaml.ProfileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -49,6 +51,7 @@ import java.util.stream.Stream;
  * @param compose present if a Compose project defines the processes; each of them is then a node or a job
  * @param procedures what an operator can ask of a running cluster
  * @param category the job that the system does, such as "secrets manager"; empty if unknown
+ * @param settings what its programs get besides the descriptor's own text
  */
 public record SystemDescriptor(String name, String title, String version, String licence, boolean tried,
         List<ProcessKind> processes, Map<String, TextList> lists, Map<String, Integer> secrets,
@@ -56,13 +59,13 @@ public record SystemDescriptor(String name, String title, String version, String
         Map<Kind, Operation> operations, Optional<Tokens> tokens, Optional<Template> connect,
         Optional<ClientProgram> program, Requirements requirements, List<ManualTask> steps, OptionalLong stay,
         Spots spots, Map<NodeRole, NodeRoleSetup> nodeRoles, Optional<ComposeFile> compose, Procedures procedures,
-        String category) {
+        String category, ProductSettings settings) {
 
     /** The same by another name and title. */
     public SystemDescriptor called(String otherName, String otherTitle) {
         return new SystemDescriptor(otherName, otherTitle, version, licence, tried, processes, lists, secrets, timing,
                 ready, setUp, roles, operations, tokens, connect, program, requirements, steps, stay, spots, nodeRoles,
-                compose, procedures, category);
+                compose, procedures, category, settings);
     }
 
     /** Returns this descriptor with another image for its nodes. The image's tag becomes the version. */
@@ -81,7 +84,24 @@ public record SystemDescriptor(String name, String title, String version, String
         changed.set(processes.indexOf(kind), kind.withImages(images));
         return new SystemDescriptor(name, title, nodeVersion, licence, tried, changed, lists,
                 secrets, timing, ready, setUp, roles, operations, tokens, connect, program, requirements, steps, stay,
-                spots, nodeRoles, compose, procedures, category);
+                spots, nodeRoles, compose, procedures, category, settings);
+    }
+
+    /** Returns this descriptor with other settings. They can decide whether its reads are linearizable. */
+    public SystemDescriptor withSettings(ProductSettings others) {
+        Map<Kind, Operation> asked = new EnumMap<>(operations);
+        Optional<Boolean> local = others.readsLocally();
+        if (shipsLocalReads() && local.isPresent() && !local.equals(settings.readsLocally())) {
+            asked.put(Kind.GET, operations.get(Kind.GET).withStrict(!local.get()));
+        }
+        return new SystemDescriptor(name, title, version, licence, tried, processes, lists, secrets, timing, ready,
+                setUp, roles, asked, tokens, connect, program, requirements, steps, stay, spots, nodeRoles, compose,
+                procedures, category, others);
+    }
+
+    /** Returns how its processes get their roles before each trial, if that applies with its settings. */
+    public Optional<Procedures.Placement> placement() {
+        return procedures.placement().filter(placed -> placed.setting().map(settings::isOn).orElse(true));
     }
 
     /** Returns this descriptor with further sysctls for all process types. */
@@ -89,7 +109,7 @@ public record SystemDescriptor(String name, String title, String version, String
         List<ProcessKind> changed = processes.stream().map(kind -> kind.withSysctls(more)).toList();
         return new SystemDescriptor(name, title, version, licence, tried, changed, lists, secrets, timing,
                 ready, setUp, roles, operations, tokens, connect, program, requirements, steps, stay, spots, nodeRoles,
-                compose, procedures, category);
+                compose, procedures, category, settings);
     }
 
     /**
@@ -104,7 +124,7 @@ public record SystemDescriptor(String name, String title, String version, String
         return new SystemDescriptor(name, title, version, licence, tried,
                 processes.stream().map(kind -> kind.withFilesChanged(changes)).toList(), lists, secrets, timing, ready,
                 setUp, new RoleSources(log, roles.polls(), roles.alone(), roles.leaderless()), operations, tokens,
-                connect, program, requirements, steps, stay, spots, nodeRoles, compose, procedures, category);
+                connect, program, requirements, steps, stay, spots, nodeRoles, compose, procedures, category, settings);
     }
 
     /** Returns all sysctls by short name. A name is {@code TYPE:NAME} unless all process types have the same value. */
@@ -163,8 +183,8 @@ public record SystemDescriptor(String name, String title, String version, String
         Stream<String> unseal = setUp.stream().filter(SetUpStep::repeatsUnseal).limit(1)
                 .map(step -> "the setup of " + name + " repeats the unseal request, which can cause"
                         + " split-brain. Move its 'where' to a following step that asks GET /v1/sys/seal-status.");
-        Stream<String> settings = timing.flatMap(Timing::settings).stream().flatMap(own -> own.warnings().stream());
-        return Stream.of(packaging().warnings().stream(), unseal, settings).flatMap(lines -> lines).toList();
+        Stream<String> timers = timing.flatMap(Timing::settings).stream().flatMap(own -> own.warnings().stream());
+        return Stream.of(packaging().warnings().stream(), unseal, timers).flatMap(lines -> lines).toList();
     }
 
     /** @throws IllegalArgumentException if the descriptor's own text would keep the nodes from having these timeouts */
@@ -176,7 +196,7 @@ public record SystemDescriptor(String name, String title, String version, String
     SystemDescriptor untried() {
         return new SystemDescriptor(name, title, version, licence, false, processes, lists, secrets, timing, ready,
                 setUp, roles, operations, tokens, connect, program, requirements, steps, stay, spots, nodeRoles,
-                compose, procedures, category);
+                compose, procedures, category, settings);
     }
 
     /** Returns the file from which this descriptor was read. */
@@ -188,7 +208,7 @@ public record SystemDescriptor(String name, String title, String version, String
     public SystemDescriptor in(Path folder) {
         return new SystemDescriptor(name, title, version, licence, tried, processes, lists, secrets, timing, ready,
                 setUp, roles, operations, tokens, connect, program.map(one -> one.in(folder)),
-                requirements.in(folder), steps, stay, spots, nodeRoles, compose, procedures, category);
+                requirements.in(folder), steps, stay, spots, nodeRoles, compose, procedures, category, settings);
     }
 
     /**
@@ -201,7 +221,8 @@ public record SystemDescriptor(String name, String title, String version, String
         return new SystemDescriptor(as, another, itsVersion, itsLicence, tried, processes, lists, secrets, timing,
                 ready, setUp, new RoleSources(roles.log(), roles.polls(), true, roles.leaderless()), operations, tokens,
                 jdbcUrl, program.map(ClientProgram::onHost), requirements.toAsk(), List.of(), stay, spots, Map.of(),
-                Optional.empty(), Procedures.only(procedures.application(), Map.of(), clients), category);
+                Optional.empty(), Procedures.only(procedures.application(), Map.of(), clients), category,
+                ProductSettings.NONE);
     }
 
     /** In which clients ask. */

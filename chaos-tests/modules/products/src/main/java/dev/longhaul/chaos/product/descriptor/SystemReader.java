@@ -3,7 +3,11 @@ package dev.longhaul.chaos.product.descriptor;
 import dev.longhaul.chaos.client.LoadSite;
 import dev.longhaul.chaos.product.descriptor.Condition.Statuses;
 import dev.longhaul.chaos.product.descriptor.Operation.Kind;
+import dev.longhaul.chaos.product.tuning.ProductSettings;
+import dev.longhaul.chaos.product.tuning.SettingPlace;
+import dev.longhaul.chaos.product.tuning.StatedSetting;
 import dev.longhaul.regions.NodeRole;
+import dev.longhaul.results.record.SystemRecord.Setting.Source;
 import dev.longhaul.text.yaml.Fields;
 import dev.longhaul.text.yaml.ProfileException;
 import dev.longhaul.text.yaml.Yaml;
@@ -26,7 +30,7 @@ public final class SystemReader {
     static final List<String> KEYS = List.of("title", "version", "licence", "tried", "links", "processes", "lists",
             "secrets", "timeouts", "ready", "setup", NodeRoleSetup.KEY, "roles", "clients", "tokens", "steps",
             "transfer", "placement", Filling.KEY, Snapshots.KEY, "category", ApplicationForms.KEY, NamedProcedures.KEY,
-            Declaration.KEY);
+            Declaration.KEY, SettingPlace.KEY, StatedSetting.KEY);
     static final List<String> STEP = Stream.of(RequestForms.ASK, RequestForms.CONDITION,
             List.of("at", "restart", "restored", "within", "keep", "every", "if")).flatMap(List::stream).toList();
     private static final List<String> OPERATION = Stream.concat(RequestForms.ASK.stream(),
@@ -45,6 +49,7 @@ public final class SystemReader {
     private final Fields fields;
     private final Spots spots;
     private final Set<String> secrets = new LinkedHashSet<>();
+    private final Set<String> settingVariables = new LinkedHashSet<>();
     private final Map<String, TextList> lists = new LinkedHashMap<>();
 
     private SystemReader(Fields fields, Spots spots) {
@@ -80,6 +85,11 @@ public final class SystemReader {
         ProcessForms forms = new ProcessForms(fields, secrets);
         List<ProcessKind> processes = forms.processes();
         lists.putAll(forms.lists());
+        List<StatedSetting> stated = StatedSetting.read(fields, Source.SHIPPED);
+        ProductSettings own = ProductSettings.of(forms.places(processes));
+        ProductSettings settings = own.with(stated, List.of());
+        stated.stream().map(entry -> ProductSettings.VARIABLE + entry.key())
+                .filter(settings.variables()::containsKey).forEach(settingVariables::add);
         SetUpStep ready = step(fields.fields("ready", STEP.toArray(String[]::new)));
         Set<String> ofNodes = forms.names(processes.get(0).name());
         Map<NodeRole, NodeRoleSetup> nodeRoles = NodeRoleSetup.read(fields, ofNodes, STEP, step -> step(step, ofNodes));
@@ -104,7 +114,8 @@ public final class SystemReader {
                 manual.read(fields),
                 stay(), spots, nodeRoles, Optional.empty(),
                 procedures(ofNodes, agreed, manual, setUp),
-                Forms.optional(fields, "category", fields::text).orElse(""));
+                Forms.optional(fields, "category", fields::text).orElse(""), own).withSettings(settings);
+        NodeTiming.refuse(system, stated);
         for (Protocol protocol : system.protocols()) {
             protocol.needed().filter(needed -> !fields.fields("clients", CLIENTS).has(needed.key()))
                     .ifPresent(needed -> {
@@ -244,6 +255,7 @@ public final class SystemReader {
     private SetUpStep step(Fields step) {
         Set<String> known = known();
         known.addAll(lists.keySet());
+        known.addAll(settingVariables);
         return step(step, known);
     }
 

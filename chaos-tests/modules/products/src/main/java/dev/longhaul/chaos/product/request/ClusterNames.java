@@ -48,6 +48,7 @@ public final class ClusterNames {
     private final SetupBranches branches;
     private final String run;
     private final Optional<Timeouts> timeouts;
+    private final Map<String, String> settings;
     private final Map<String, String> secrets = new ConcurrentHashMap<>();
     private final Set<String> everKept = ConcurrentHashMap.newKeySet();
     private final Map<Integer, Integer> replacements = new ConcurrentHashMap<>();
@@ -65,6 +66,7 @@ public final class ClusterNames {
         this.ground = ground;
         this.run = run;
         this.timeouts = timeouts;
+        settings = system.settings().variables();
         branches = new SetupBranches(system.setUp());
         SecureRandom random = new SecureRandom();
         system.secrets().forEach((name, length) -> keep(name, DrawnSecret.of(length, random)));
@@ -277,6 +279,7 @@ public final class ClusterNames {
     public Map<String, String> of(int process) {
         Map<String, String> values = seen(process, process);
         values.putAll(lists(process));
+        values.putAll(settings);
         values.put(ComposeRequests.SERVICE, label(process));
         values.put(Snapshots.SHORT_LOG, system.procedures().text(shortLog.orElse(false)));
         values.put("timeouts", system.timing().flatMap(timing -> timeouts.map(timing::fileText)).orElse(""));

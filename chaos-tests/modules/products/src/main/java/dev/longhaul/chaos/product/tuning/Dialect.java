@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  */
 record Dialect(List<Condition> files, Pattern program, String variablePrefix, Pattern members, Pattern lockMembers,
         Pattern identity,
-        List<Wrapper> wrappers, List<Check> checks, List<Selector> systems, List<Compared> compared,
+        List<Wrapper> wrappers, List<Check> checks, List<Selector> systems, List<KnownSetting> compared,
         List<Selector> locks, List<PreVote.Declared> preVote, Pattern product) {
     private static final Map<String, Dialect> LOADED = new ConcurrentHashMap<>();
     private static final String COMMON = "common";
@@ -47,7 +47,8 @@ record Dialect(List<Condition> files, Pattern program, String variablePrefix, Pa
         WARNING,
         DOUBT,
         UNKNOWN,
-        DIFFERENCE
+        DIFFERENCE,
+        UNTIMED
     }
 
     record Remark(Effect effect, String text, Map<String, Long> assumed) {
@@ -62,8 +63,6 @@ record Dialect(List<Condition> files, Pattern program, String variablePrefix, Pa
     record Check(Condition when, Optional<Remark> remark) {}
 
     record Selector(String system, Condition when) {}
-
-    record Compared(String name, List<String> blocks, String usual, String affects, String only) {}
 
     boolean isFile(List<Entry> keys) {
         return files.stream().anyMatch(file -> file.holds(keys));
@@ -94,12 +93,19 @@ record Dialect(List<Condition> files, Pattern program, String variablePrefix, Pa
                 Stream.concat(list(file, "wrappers", Dialect::wrapper).stream(), shared.stream()).toList(),
                 list(file, "checks", Dialect::check),
                 list(file, "systems", Dialect::selector),
-                list(file, "compared", item -> new Compared(item.key(), list(item, "in", YamlTree::text),
-                        item.text("default"), item.text("affects"), item.text("only"))),
+                compared(file),
                 list(file, "locks", Dialect::selector),
                 list(file, "preVote", item -> new PreVote.Declared(item.text("product"), item.text("since"),
                         item.text("setting"), item.text("enabled"), item.text("settingSince"))),
                 Pattern.compile("(?i)" + file.text("product")));
+    }
+
+    private static List<KnownSetting> compared(YamlTree file) {
+        Stream<KnownSetting> applied = list(file, "lists", item -> SettingList.shipped(item.text())).stream()
+                .flatMap(list -> list.settings().stream()).filter(setting -> !setting.affects().isEmpty());
+        List<KnownSetting> others = list(file, "compared", item -> new KnownSetting(item.key(),
+                list(item, "in", YamlTree::text), item.text("default"), item.text("affects"), List.of(), "", ""));
+        return Stream.concat(applied, others.stream()).toList();
     }
 
     private static Selector selector(YamlTree item) {

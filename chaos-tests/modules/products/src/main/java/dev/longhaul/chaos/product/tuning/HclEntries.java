@@ -24,11 +24,15 @@ final class HclEntries {
     private final Source source;
     private final List<Token> tokens = new ArrayList<>();
     private final List<Entry> entries = new ArrayList<>();
+    private final List<Span> spans = new ArrayList<>();
     private int next;
     private boolean json;
 
     /** @param sign punctuation; empty for a word or a string */
-    private record Token(String sign, String text, int line) {}
+    private record Token(String sign, String text, int line, int start, int end) {}
+
+    /** A value, or the brace that opens a block. */
+    private record Span(List<String> path, Token token) {}
 
     private HclEntries(Source source) {
         this.source = source;
@@ -36,6 +40,31 @@ final class HclEntries {
 
     /** @throws BadFile if the text is not valid */
     static List<Entry> of(Source source) {
+        return parse(source).entries;
+    }
+
+    /** Returns the text with a literal at a path. Blocks that it lacks are added. */
+    static String with(Source source, List<String> path, String literal) {
+        List<Span> spans = parse(source).spans;
+        StringBuilder text = new StringBuilder(source.text());
+        List<Span> earlier = spans.stream().filter(span -> span.path.equals(path)).toList();
+        if (!earlier.isEmpty()) {
+            earlier.reversed().forEach(span -> text.replace(span.token.start, span.token.end, literal));
+            return text.toString();
+        }
+        String item = path.getLast() + " = " + literal;
+        for (int depth = path.size() - 1; depth > 0; depth--) {
+            for (Span span : spans) {
+                if (span.path.equals(path.subList(0, depth)) && span.token.sign.equals("{")) {
+                    return text.insert(span.token.end, "\n  " + item + "\n").toString();
+                }
+            }
+            item = path.get(depth - 1) + " {\n  " + item + "\n}";
+        }
+        return text + "\n" + item + "\n";
+    }
+
+    private static HclEntries parse(Source source) {
         HclEntries parser = new HclEntries(source);
         parser.scan();
         // A product merges the files of a directory, so the text may be several files of either form.
@@ -47,7 +76,7 @@ final class HclEntries {
                 parser.item(List.of(), "a key", 0);
             }
         }
-        return parser.entries;
+        return parser;
     }
 
     private void scan() {
@@ -59,7 +88,7 @@ final class HclEntries {
             int line = source.lineAt(at);
             // JSON has no interpolation, so "${" in a password opens nothing.
             if (!tokens.isEmpty() && tokens.get(0).sign().equals("{") && string.region(at, text.length()).lookingAt()) {
-                tokens.add(new Token("", string.group(1), line));
+                tokens.add(new Token("", string.group(1), line, at, string.end()));
                 at = string.end();
                 continue;
             }
@@ -67,11 +96,12 @@ final class HclEntries {
                 throw invalid(line, "unexpected character, or an unclosed string or comment");
             }
             if (token.group("skip") == null) {
-                tokens.add(new Token(group(token, "sign"), group(token, "text") + group(token, "word"), line));
+                tokens.add(new Token(group(token, "sign"), group(token, "text") + group(token, "word"), line, at,
+                        token.end()));
             }
             at = token.end();
         }
-        tokens.add(new Token("end", "", tokens.isEmpty() ? 1 : tokens.get(tokens.size() - 1).line()));
+        tokens.add(new Token("end", "", tokens.isEmpty() ? 1 : tokens.get(tokens.size() - 1).line(), at, at));
     }
 
     private static String group(Matcher token, String name) {
@@ -109,6 +139,7 @@ final class HclEntries {
 
     private void value(List<String> path, int line, int depth) {
         limit(depth, line);
+        spans.add(new Span(path, tokens.get(next)));
         if (accept("{")) {
             add(path, "", line);
             body(path, depth);

@@ -1,9 +1,8 @@
 package dev.longhaul.chaos.product.tuning;
 
-import dev.longhaul.chaos.product.tuning.Dialect.Compared;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -13,9 +12,8 @@ import java.util.stream.Stream;
 public final class OtherSettings {
     private static final Pattern NAME = Pattern.compile(
             "(?:--)?[a-z][a-z_-]{0,59}\\d?|[a-z]{2,20}(?:[A-Z]{1,3}[a-z]{1,20}){1,6}|\\$[A-Z]+(?:_[A-Z]+){1,9}");
-    /** Any other value could be a secret. */
-    private static final Pattern PRINTABLE = Pattern
-            .compile("true|false|quorum|local|remote_(?:write|apply)|shamir|static|-?\\d{1,12}(?:ms|[smh])?");
+    /** Values that are safe to print, although the setting's list does not have them. */
+    private static final Pattern PRINTABLE = Pattern.compile("true|false|shamir|static");
 
     private final Tuning tuning;
     private final Dialect dialect;
@@ -40,6 +38,18 @@ public final class OtherSettings {
         return new OtherSettings(tuning, entries, Images.version(text));
     }
 
+    /** Returns these settings of a descriptor's own text with the values that Longhaul writes into it. */
+    public OtherSettings with(ProductSettings settings) {
+        List<Entry> all = new ArrayList<>(entries);
+        for (ProductSettings.Choice choice : settings.written()) {
+            if (compared().contains(choice.known())) {
+                Source value = new Source(choice.place().file(), choice.setting().value());
+                all.add(new Entry(choice.place().path(choice.known()), value.text(), value, 0, "", value));
+            }
+        }
+        return new OtherSettings(tuning, all, version);
+    }
+
     /** The version of the image, if the sources show it. */
     public Optional<String> version() {
         return version;
@@ -56,7 +66,7 @@ public final class OtherSettings {
 
     /** The value of a setting that can change a result, if the sources have it. */
     public Optional<String> given(String name) {
-        return dialect.compared().stream().filter(setting -> setting.name().equals(name) && entry(setting).isPresent())
+        return compared().stream().filter(setting -> setting.name().equals(name) && entry(setting).isPresent())
                 .findFirst().map(this::value);
     }
 
@@ -100,47 +110,63 @@ public final class OtherSettings {
                 .system();
     }
 
-    List<String> blocks(Compared setting) {
+    /** The settings that can change a result, without those of a storage backend that the sources do not use. */
+    List<KnownSetting> compared() {
+        return dialect.compared().stream().filter(setting -> blocks(setting).stream().anyMatch(this::canHave)).toList();
+    }
+
+    private boolean canHave(String block) {
+        boolean labeled = tuning.syntax.format() == Syntax.Format.HCL && block.contains(".");
+        return !labeled || entries.stream().anyMatch(entry -> entry.key().equals(block));
+    }
+
+    /** Whether the sources decide a setting of a system's program: by a value, or by leaving it at its default. */
+    boolean covers(KnownSetting setting) {
+        return compared().contains(setting) && system().startsWith(setting.only());
+    }
+
+    List<String> blocks(KnownSetting setting) {
         return setting.blocks().isEmpty() ? tuning.syntax.blocks() : setting.blocks();
     }
 
-    private boolean sets(Entry entry, Compared setting) {
-        return entry.name().equals(setting.name()) && blocks(setting).contains(entry.block())
+    private boolean sets(Entry entry, KnownSetting setting) {
+        return blocks(setting).stream().map(setting::keyIn).anyMatch(entry.key()::equals)
                 || tuning.syntax.flags() && (entry.key().equals("--" + setting.name())
                         || entry.key().equals(tuning.syntax.variable(setting.name())));
     }
 
-    /** Of several blocks, the first that is declared takes precedence. */
-    private Optional<Entry> entry(Compared setting) {
+    /** Of several blocks, the last that is declared takes precedence. */
+    private Optional<Entry> entry(KnownSetting setting) {
         return entries.stream().filter(entry -> sets(entry, setting)).reduce((first, later) -> blocks(setting)
-                .indexOf(first.block()) < blocks(setting).indexOf(later.block()) ? first : later);
+                .indexOf(first.block()) > blocks(setting).indexOf(later.block()) ? first : later);
     }
 
-    private String value(Compared setting) {
+    private String value(KnownSetting setting) {
         return entry(setting).map(entry -> {
-            String value = entry.value().toLowerCase(Locale.ROOT);
-            if (setting.usual().matches("true|false")) {
-                value = value.replaceFirst("^(?:on|yes|1)$", "true").replaceFirst("^(?:off|no|0)$", "false");
-            }
-            return PRINTABLE.matcher(value).matches() ? value : "set";
+            String value = setting.canonical(entry.value());
+            return isPrintable(setting, value) ? value : "set";
         }).orElse(setting.usual());
+    }
+
+    private static boolean isPrintable(KnownSetting setting, String value) {
+        return setting.isPlain(value) || PRINTABLE.matcher(value).matches();
     }
 
     /** The name of each setting of the sources that can change a result. */
     public List<String> names() {
-        return dialect.compared().stream().filter(setting -> entry(setting).isPresent()).map(Compared::name).toList();
+        return compared().stream().filter(setting -> entry(setting).isPresent()).map(KnownSetting::name).toList();
     }
 
     /** Returns the line that turns pre-vote on, if the sources have one that turns it off. */
     Optional<String> preVoteLine() {
-        return declaredPreVote().flatMap(declared -> dialect.compared().stream()
+        return declaredPreVote().flatMap(declared -> compared().stream()
                 .filter(setting -> setting.name().equals(declared.setting())).findFirst().flatMap(this::entry)
                 .map(entry -> entry.place() + ": " + TuningReading.written(entry.prefix(), declared.enabled())));
     }
 
     /** Each setting of the sources that can change a result, with its line. */
     public List<String> lines() {
-        return dialect.compared().stream().flatMap(setting -> entry(setting).stream().map(entry -> (entry
+        return compared().stream().flatMap(setting -> entry(setting).stream().map(entry -> (entry
                 .line() == 0 ? "" : "line " + entry.line() + ": ") + setting.name() + " is " + value(setting)
                 + " (default: " + setting.usual()
                 + ")")).toList();
@@ -148,10 +174,10 @@ public final class OtherSettings {
 
     /** Returns a sentence for each setting that can change a result, and that a tested system has otherwise. */
     public List<String> differences(OtherSettings tested, String system) {
-        return Stream.concat(dialect.compared().stream()
-                .filter(setting -> system().startsWith(setting.only()) && !value(setting).equals(tested.value(setting)))
+        return Stream.concat(compared().stream()
+                .filter(setting -> covers(setting) && !value(setting).equals(tested.value(setting)))
                 .map(setting -> setting.name() + " is " + value(setting)
-                        + (entry(setting).isPresent() || !PRINTABLE.matcher(setting.usual()).matches()
+                        + (entry(setting).isPresent() || !isPrintable(setting, setting.usual())
                                 ? " in your file"
                                 : " by default")
                         + ", but " + tested.value(setting) + " in " + system + ". This affects " + setting.affects()
@@ -161,7 +187,7 @@ public final class OtherSettings {
 
     /** Returns a sentence for each such setting that is not at its default. */
     public List<String> unsimulated() {
-        return Stream.concat(dialect.compared().stream().filter(setting -> !value(setting).equals(setting.usual()))
+        return Stream.concat(compared().stream().filter(setting -> !value(setting).equals(setting.usual()))
                 .map(setting -> setting.name() + " is " + value(setting) + " in your file, but the simulation ignores"
                         + " it. It affects " + setting.affects() + "."),
                 lacksPreVote("the simulation")).toList();
@@ -182,15 +208,16 @@ public final class OtherSettings {
 
     /**
      * Names the settings that Longhaul does not use. Keys deep in a file can be host or user names, so only those at
-     * the top level and beside the timing settings are named, and only if they look like a product's keys.
+     * the top level and beside known settings are named, and only if they look like a product's keys.
      */
     List<String> unused(boolean hasFile) {
-        List<String> blocks = tuning.syntax.blocks();
+        Stream<String> further = compared().stream().flatMap(setting -> setting.blocks().stream());
+        List<String> blocks = Stream.concat(tuning.syntax.blocks().stream(), further).distinct().toList();
         List<String> present = entries.stream().map(Entry::key).filter(blocks::contains).distinct().toList();
         return entries.stream().filter(entry -> entry.path().size() == 1 || blocks.contains(entry.block()))
                 .filter(entry -> !hasFile || tuning.syntax.flags() || !entry.isFlag() && !entry.isVariable())
                 .filter(entry -> NAME.matcher(entry.name()).matches() && tuning.setBy(entry).isEmpty())
-                .filter(entry -> dialect.compared().stream().noneMatch(setting -> sets(entry, setting)))
+                .filter(entry -> compared().stream().noneMatch(setting -> sets(entry, setting)))
                 .filter(entry -> present.stream().noneMatch(block -> (block + ".").startsWith(entry.key() + ".")))
                 .map(Entry::label).distinct().toList();
     }

@@ -157,6 +157,13 @@ public final class Tuning {
         return name(spelling).or(() -> among(switches, spelling));
     }
 
+    /** Like {@link #nameOrSwitch}, for a name that may follow the dotted path of its block. */
+    public Optional<String> nameAtPath(String path) {
+        int dot = path.lastIndexOf('.');
+        boolean inBlock = dot < 0 || ("." + syntax.blocks().getFirst()).endsWith("." + path.substring(0, dot));
+        return inBlock ? nameOrSwitch(path.substring(dot + 1)) : Optional.empty();
+    }
+
     private static Optional<String> among(Collection<String> names, String spelling) {
         return names.stream()
                 .filter(name -> name.replace('-', '_').equalsIgnoreCase(spelling.replace('-', '_')))

@@ -72,7 +72,7 @@ public final class TuningReading {
             texts(Effect.DOUBT).forEach(text -> doubts.add(new BadFile(first.name() + ": " + text)));
             doubts.addAll(ambiguities.doubts());
         }
-        syntax.dialect().compared().forEach(setting -> warnIfMisplaced(setting.name(), others.blocks(setting)));
+        others.compared().forEach(setting -> warnIfMisplaced(setting.name(), others.blocks(setting)));
         findShadowedVariables();
     }
 
@@ -336,12 +336,16 @@ public final class TuningReading {
         return texts(Effect.CONFLICT);
     }
 
+    /** Why the timing settings do not govern failover, so that only a run can judge the file; usually empty. */
+    public Optional<String> untimed() {
+        return texts(Effect.UNTIMED).stream().findFirst();
+    }
+
     /** What no shipped system reproduces. */
     public List<String> untested() {
         return texts(Effect.DIFFERENCE);
     }
 
-    /** The name of the shipped descriptor that is closest to this configuration. */
     public String system() {
         return others.system();
     }

@@ -20,11 +20,13 @@
 # lockMembers     The keys that list that product's hosts.
 # preVote         For each 'product', whose name begins those of its systems, 'since' is the first version with pre-vote
 #                 by default. The compared 'setting' turns it on with the value 'enabled', from the version 'settingSince'.
-# compared        Settings that can change a result. 'in' lists their blocks, by default those of the timing settings.
-#                 'only' is the start of the names of the systems that have the setting.
+# lists           The files in systems/configuration that have the settings which a run takes from the user's file.
+# compared        Settings that can change a result, but that no run takes. 'in' lists their blocks, by default those of
+#                 the timing settings.
 # checks          Conditions on all that was read, each with a remark: 'error', 'warning', 'doubt' (the file can be read
-#                 in two ways), 'conflict' (the product does not start), 'difference' (no run reproduces it) or 'unknown'
-#                 (absent settings may be set elsewhere). 'assume' gives the values of absent settings.
+#                 in two ways), 'conflict' (the product does not start), 'difference' (no run reproduces it), 'untimed'
+#                 (the timing settings do not govern failover) or 'unknown' (absent settings may be set elsewhere).
+#                 'assume' gives the values of absent settings.
 # wrappers        The first that fits a node of a YAML file, a flag or a variable applies. It may have a remark.
 #   at            The end of the node's path. An item of a list is '-', and '^' is a whole document.
 #   when          A condition on the keys below the node.

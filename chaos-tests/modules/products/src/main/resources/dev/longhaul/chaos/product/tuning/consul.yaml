@@ -18,16 +18,9 @@ wrappers:
   - {at: 'raftMultiplier|\$CONSUL_RAFT_MULTIPLIER', as: setting, name: raft_multiplier}
 systems: [{system: consul}]
 preVote: [{product: Consul, since: '1.20', setting: raft_prevote_disabled, enabled: false}]
+lists: [consul]
 compared:
-  raft_prevote_disabled: {in: [''], default: false, affects: elections after a partition}
-  rpc_hold_timeout: {in: [performance], default: 7s, affects: how long requests wait for a new leader}
-  leave_on_terminate: {in: [''], default: false, affects: the quorum after a server stops}
   read_replica: {in: [''], default: false, affects: which nodes vote}
-  gossip_lan: {in: [''], default: not set, affects: failure detection}
-  cleanup_dead_servers: {in: [autopilot], default: true, affects: the quorum after a failure}
-  min_quorum: {in: [autopilot], default: 0, affects: the quorum after a failure}
-  last_contact_threshold: {in: [autopilot], default: 200ms, affects: which servers count as healthy}
-  server_stabilization_time: {in: [autopilot], default: 10s, affects: how soon a new node votes}
 checks:
   - {when: server = false and not server = true, doubt: The file configures a client. The servers can have the same timeouts or others. Pass a server's file.}
   - {when: '@files and not @document', unknown: The command names configuration files that Longhaul has not seen.}

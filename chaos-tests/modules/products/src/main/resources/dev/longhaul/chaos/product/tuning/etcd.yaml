@@ -30,13 +30,9 @@ wrappers:
   - {at: '(?i)etcd(\..*\.|[._])?heartbeat[_-]?interval', as: setting, name: heartbeat-interval}
 systems: [{system: etcd}]
 preVote: [{product: etcd, since: '3.5', setting: pre-vote, enabled: true, settingSince: '3.4'}]
+lists: [etcd]
 compared:
-  pre-vote: {default: true, affects: elections after a partition}
-  initial-election-tick-advance: {default: true, affects: elections after a restart}
-  strict-reconfig-check: {default: true, affects: the safety of membership changes}
-  unsafe-no-fsync: {default: false, affects: whether acknowledged writes survive a crash}
   force-new-cluster: {default: false, affects: the membership after a restart}
-  grpc-keepalive-interval: {default: 2h, affects: how soon dead connections close}
 checks:
   - {when: '@imports and not @document', unknown: 'The file takes variables from elsewhere, as with EnvironmentFile or envFrom.'}
   - {when: '@expansion and not @document', unknown: The command takes further arguments from a variable.}

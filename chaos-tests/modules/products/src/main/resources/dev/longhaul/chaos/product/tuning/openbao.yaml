@@ -31,6 +31,7 @@ wrappers:
   - {at: 'server\.(standalone|ha|ha\.raft)\.config|injector|csi|externalConfig', as: ignored}
   - {at: 'server\.ha\.replicas|^spec\.size', as: fact, name: members}
 systems:
+  - {system: openbao-patroni-strict, when: '(storage|backend)\.postgresql and not \w+\.raft'}
   - {system: openbao, when: 'disable_standby_reads = true|1'}
   - {system: openbao-standby-reads, when: '@file|@wrapper = .*bao.*'}
   - {system: openbao-standby-reads, when: '@image = (.*/)?(open)?bao[\w-]*([:@].*)?'}
@@ -39,17 +40,12 @@ systems:
   - {system: openbao-standby-reads, when: '\w+\.raft\.path|listener\.tcp\.tls_cert_file = (.*/)?(open)?bao\b.*'}
   - {system: vault}
 preVote: [{product: OpenBao, since: '2.1'}, {product: Vault, since: '1.18'}]
+lists: [openbao]
 compared:
-  disable_standby_reads: {in: [''], default: false, only: openbao, affects: whether a partitioned standby accepts revoked tokens}
   seal: {in: [''], default: shamir, affects: how a restarted node is unsealed}
   disable_clustering: {in: [''], default: false, affects: request forwarding}
-  disable_cache: {in: [''], default: false, affects: read latency}
-  autopilot_reconcile_interval: {default: 10s, affects: how soon a new node votes}
-  autopilot_update_interval: {default: 2s, affects: how soon a new node votes}
   autopilot_redundancy_zone: {default: not set, affects: which nodes vote}
   retry_join_as_non_voter: {default: false, affects: which nodes vote}
-  snapshot_threshold: {default: 8192, affects: catch-up}
-  trailing_logs: {default: 10000, affects: catch-up}
 checks:
   - when: '(storage|backend)\.raft and ha_storage|ha_backend'
     conflict: The server does not start with ha_storage beside storage "raft". Remove ha_storage.
@@ -57,10 +53,14 @@ checks:
     difference: Your file uses Raft only for the lock. The test also stores the data in Raft, so it omits your storage backend.
   - when: 'seal\.(?!static|shamir)\w+'
     difference: Your seal depends on an external key service, which the test omits.
-  - when: 'not \w+\.raft and (ha_)?(storage|backend)\.postgresql and not ha_storage\.(?!postgresql)\w+'
-    error: >-
+  - when: '(storage|backend)\.postgresql and not \w+\.raft|ha_storage|ha_backend and not \w+\.postgresql\.ha_enabled = true|1'
+    error: storage "postgresql" has no failover without a lock. Add ha_enabled = "true" to that block.
+  - when: &postgresql '(storage|backend)\.postgresql and not \w+\.raft and not ha_storage\.(?!postgresql)\w+'
+    untimed: >-
       the file has no storage "raft" block. Failover depends on a lock in PostgreSQL, and on the database's own failover.
-      To measure both with OpenBao, run 'longhaul decision -Ddeployments=strict-database'.
+      To measure both, pass the server's file to 'longhaul decision'.
+  - when: *postgresql
+    difference: The file does not describe the database, so the test uses that of the chosen system.
   - when: 'not \w+\.raft and (ha_)?(storage|backend)\.consul and not ha_storage\.(?!consul)\w+'
     error: >-
       the file has no storage "raft" block. Failover depends on a lock in Consul: a standby waits for session_ttl (15 s
@@ -75,7 +75,8 @@ checks:
     error: >-
       the file has no storage "raft" block, and its storage backend has no failover. To test a Raft cluster, run
       'longhaul run --systems vault' or 'longhaul run --systems openbao'.
-  - when: 'not (storage|ha_storage|backend)\.raft'
-    error: >-
+  - when: 'not \w+\.raft and ha_storage\.(?!postgresql)\w+'
+    error: &lock >-
       the file has no storage "raft" block, so failover depends on the storage backend's lock. To measure it, put the
       servers and the backend in a Compose project, and run 'longhaul init compose.yaml'.
+  - {when: 'not (storage|ha_storage|backend)\.raft|(storage|backend)\.postgresql', error: *lock}

@@ -48,22 +48,12 @@ locks:
   - {system: "Patroni's own Raft", when: 'raft|\$PATRONI_RAFT_\w+'}
   - {system: the Kubernetes API, when: 'kubernetes|@complete|\$(PATRONI_)?KUBERNETES_\w+'}
   - {system: the Kubernetes API, when: '@wrapper = (.*\.)?spec'}
+lists: [patroni, patroni-postgresql]
 compared:
-  synchronous_mode: {default: false, affects: which standbys must confirm a write}
-  synchronous_mode_strict: {default: false, affects: whether writes continue without a standby}
-  synchronous_node_count: {default: 1, affects: how many standbys must confirm a write}
-  failsafe_mode: {default: false, affects: whether the primary survives a loss of the DCS}
-  maximum_lag_on_failover: {default: 1048576, affects: how many writes a failover can lose}
-  check_timeline: {default: false, affects: which standby can be promoted}
-  primary_start_timeout: {default: 300, affects: failover after PostgreSQL crashes}
-  master_start_timeout: {default: 300, affects: failover after PostgreSQL crashes}
   pause: {default: false, affects: whether failover is automatic}
   standby_cluster: {default: not set, affects: whether the cluster accepts writes}
-  use_pg_rewind: {in: [postgresql, bootstrap.dcs.postgresql], default: false, affects: whether a former primary can rejoin}
-  synchronous_commit: &durability
-    {in: [postgresql.parameters, bootstrap.dcs.postgresql.parameters], default: true, affects: whether acknowledged writes can be lost}
-  fsync: *durability
-  synchronous_standby_names: {<<: *durability, default: not set}
+  synchronous_standby_names:
+    {in: [bootstrap.dcs.postgresql.parameters, postgresql.parameters], default: not set, affects: whether acknowledged writes can be lost}
   nofailover: {in: [tags], default: false, affects: which standby can be promoted}
   nosync: {in: [tags], default: false, affects: which standbys must confirm a write}
 checks:

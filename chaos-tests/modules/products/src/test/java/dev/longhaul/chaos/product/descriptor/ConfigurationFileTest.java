@@ -80,8 +80,7 @@ class ConfigurationFileTest {
                     + "hunter2}} | pod.yaml:2: election-timeout has an unresolved variable",
             "v.hcl | storage \"consul\" { address = \"hunter2\" } | a standby waits for session_ttl",
             "v.hcl | storage \"s3\" {}~ha_storage \"etcd\" { address = \"hunter2\" } | a lock in etcd",
-            "v.hcl | storage \"postgresql\" { connection_url = \"hunter2\" } | decision "
-                    + "-Ddeployments=strict-database",
+            "v.hcl | storage \"postgresql\" { connection_url = \"hunter2\" } | Add ha_enabled",
             "v.yaml | server: {ha: {enabled: false, raft: {config: 'storage raft {}'}}} | start a "
                     + "single server",
             "v.yaml | server: {ha: {enabled: true, raft: {enabled: false, config: 'storage raft "

@@ -14,6 +14,7 @@ import dev.longhaul.chaos.product.cluster.MadeUpStore;
 import dev.longhaul.chaos.product.draft.Drafts;
 import dev.longhaul.chaos.product.log.HttpAnswer;
 import dev.longhaul.chaos.product.request.ClusterNames;
+import dev.longhaul.chaos.product.tuning.ProductSettings;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.Probe;
 import dev.longhaul.text.yaml.Fields;
@@ -72,7 +73,7 @@ public final class MockedProject implements AutoCloseable {
                 Optional.empty(), Requirements.NONE, List.of(), OptionalLong.empty(), base.spots(), Map.of(),
                 Optional.empty(), Procedures.only(() -> DescribedApplication.PLAIN, Map.of(),
                         ClientSetup.read(file, clients, secrets, own.steps())),
-                "");
+                "", ProductSettings.NONE);
     }
 
     /** Sends each step once. */

@@ -112,7 +112,10 @@ public record CombinedRuns(List<RunHeader> runs) {
                 (known, added) -> List.of(known.split(", ")).contains(added) ? known : known + ", " + added));
         Map<String, String> settings = new TreeMap<>(now.trialSettings());
         settings.putAll(before.trialSettings());
-        return before.withKernel(kernel).withCategory(now.category()).withTrialSettings(before.name(), settings);
+        Map<String, List<SystemRecord.Setting>> products = new TreeMap<>(before.productSettings());
+        products.putAll(now.productSettings());
+        return before.withKernel(kernel).withCategory(now.category()).withTrialSettings(before.name(), settings)
+                .withProductSettings(products);
     }
 
     private static PlannedCell both(PlannedCell before, PlannedCell now) {

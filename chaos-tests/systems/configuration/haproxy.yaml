@@ -1,0 +1,22 @@
+# The settings of HAProxy, and their defaults. Keys: docs/reference/descriptor.md.
+format: haproxy
+in: [defaults]
+rejects: '\[(ALERT|WARNING)\].*(parsing|config)'
+reserved: [mode, log, bind, server, global.log]
+names:
+  inter: {in: [default-server], default: 2s}
+  fastinter: {in: [default-server]}
+  downinter: {in: [default-server]}
+  fall: {in: [default-server], default: 3}
+  rise: {in: [default-server], default: 2}
+  on-marked-down: {in: [default-server], values: [shutdown-sessions]}
+  retries: {default: 3}
+  timeout check: {}
+  timeout connect: {}
+  timeout client: {}
+  timeout server: {}
+  timeout queue: {}
+  timeout tunnel: {}
+  option redispatch: {default: false}
+  option tcpka: {default: false}
+  maxconn: {in: [global]}
