@@ -279,6 +279,7 @@ public final class OlderLines {
             older.putIfAbsent("roles", older.arrayNode());
             OlderSystems.addDataStores(older);
             OlderSystems.addVoters(older);
+            OlderSystems.addCompanionVersions(older);
             older.putIfAbsent("link_faults", older.booleanNode(false));
             older.putIfAbsent("follower_links", older.booleanNode(false));
             older.putIfAbsent("disabled", older.arrayNode());

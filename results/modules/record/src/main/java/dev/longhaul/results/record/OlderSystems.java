@@ -74,6 +74,14 @@ final class OlderSystems {
         }
     }
 
+    static void addCompanionVersions(ObjectNode system) {
+        for (JsonNode companion : system.path("companions")) {
+            if (companion instanceof ObjectNode older && !older.has("version")) {
+                older.put("version", "");
+            }
+        }
+    }
+
     static void addVoters(ObjectNode system) {
         for (JsonNode role : system.path("roles")) {
             if (role instanceof ObjectNode older && !older.has("votes")) {
