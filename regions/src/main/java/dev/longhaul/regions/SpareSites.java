@@ -27,6 +27,11 @@ public record SpareSites(World topology) {
                 .filter(sites -> sites.size() == 1).map(List::getFirst).findFirst();
     }
 
+    /** Like {@link #only()}, but never a site that has had only clients. */
+    public Optional<String> onlyForServers() {
+        return only().filter(site -> vacated().contains(site) || withoutClients().contains(site));
+    }
+
     /**
      * Returns the sites of these names, or at these positions from 1. The spare sites come after those of the nodes.
      *

@@ -23,6 +23,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -55,7 +56,8 @@ class PatroniDcsTest {
         ConfigurationFile file = ConfigurationFile.read(Files.writeString(folder.resolve("patroni.yml"), text));
         Map<String, String> given = new TreeMap<>(properties);
         ConfigurationRun.apply(file, given, line -> {});
-        RunConfig run = Warnings.collecting(warnings::add, () -> new RunCommand().config(new RunProperties(given), 1));
+        RunProperties ofFile = new RunProperties(given).configuredBy(Optional.of(file));
+        RunConfig run = Warnings.collecting(warnings::add, () -> new RunCommand().config(ofFile, 1));
         ConfigurationRun.compare(file, run, line -> {});
         return run;
     }
@@ -78,6 +80,15 @@ class PatroniDcsTest {
         assertThat(layout(run).whole().roundTrip(LinkId.nodes(1, 4))).isEqualTo(6_000_000);
         assertThat(warnings).singleElement().asString().endsWith("and a tie-breaker in c.");
         assertThat(run.warnings()).noneMatch(text -> text.contains("DCS host"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"nodes: [a, a, b]", "nodes: [a, a, b, c]\nwitnesses: [c]"})
+    void threeHostsInThreeSitesAreOneMemberInEach(String nodes) throws IOException {
+        RunConfig run = run(THREE_HOSTS, Map.of("regions", topology(PAIR_AND_SITE.replace("nodes: [a, b]", nodes))));
+
+        assertThat(run.systems().getFirst().place(run.worlds().getFirst()).nodes()).containsExactly("a", "a", "b");
+        assertThat(etcdSites(run)).containsExactly("a", "b", "c");
     }
 
     @Test

@@ -71,6 +71,7 @@ class StudySitesTest {
             nodes: [a, a, b], sites: {etcd: [a, b, c]} | patroni
             nodes: [a, b], sites: {patroni: [a, a, b], etcd: [a, a, b]} | {system: patroni, sites: {etcd: [a, b, c]}}
             sites: [a, a, b] | patroni.yml
+            nodes: [a, b, c] | {config: patroni.yml, sites: [a, a, b]}
             nodes: [a, a, b, c], witnesses: [c] | patroni.yml
             """)
     void databasesTwoAndOneWithAMemberInEachSite(String topology, String candidate) throws IOException {
@@ -130,6 +131,11 @@ class StudySitesTest {
             "{system: openbao-patroni, sites: {patroni: [a, a, b]}} | " + SURVIVES,
             "{system: synchronous-database, sites: {patroni: [a, a, b]}} | may not survive the loss of a: it can hold"
                     + " the primary and every synchronous standby. Set synchronous_node_count to 2",
+            "{system: openbao-patroni, sites: {patroni: [a, a, b]}, settings: {synchronous_mode: quorum}} | may not"
+                    + " survive the loss of a: it can hold the primary and every synchronous standby. Set"
+                    + " synchronous_node_count to 2",
+            "{system: synchronous-database, sites: {patroni: [a, a, b]}, settings: {synchronous_node_count: 2}} | "
+                    + SURVIVES,
             "{system: galera, sites: [a, a, b]} | ''"})
     void thePlanSaysWhichSiteLossesALayoutCannotSurvive(String candidate, String expected) throws IOException {
         assertThat(losses(study(THREE, candidate))).isEqualTo(expected);

@@ -2,11 +2,13 @@ package dev.longhaul.chaos.input;
 
 import dev.longhaul.chaos.input.layout.Layout;
 import dev.longhaul.chaos.input.layout.SiteLosses;
+import dev.longhaul.chaos.input.layout.SitePlan;
 import dev.longhaul.chaos.product.cluster.DescribedSystem;
 import dev.longhaul.chaos.product.descriptor.NodeTiming;
 import dev.longhaul.chaos.product.descriptor.ProcessKind;
 import dev.longhaul.chaos.product.descriptor.TuningFiles;
 import dev.longhaul.chaos.product.tuning.OtherSettings;
+import dev.longhaul.regions.ProcessSites;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.page.document.Words;
 import dev.longhaul.results.record.ServiceInstance;
@@ -68,6 +70,18 @@ public final class Quorums {
         }
         String count = patroni.given("synchronous_node_count").orElse("");
         return count.matches("\\d{1,3}") ? Integer.parseInt(count) : 1;
+    }
+
+    /** Gives the DCS of a run of the user's file the sites that its hosts imply, as a study does for a candidate. */
+    static World withHosts(World topology, List<SystemChoice> systems, int hosts) {
+        List<ProcessKind> dcs = systems.stream().flatMap(system -> system.running().stream())
+                .flatMap(product -> product.descriptor().processes().stream()).filter(ProcessKind::quorum).toList();
+        List<String> homes = SitePlan.onePerSite(topology, hosts);
+        if (homes.isEmpty() || dcs.isEmpty() || !dcs.stream().allMatch(ProcessKind::followsNodes)) {
+            return topology;
+        }
+        ProcessSites implied = ProcessSites.NONE.with(dcs.getFirst().name(), ProcessSites.Member.voters(homes));
+        return topology.withProcesses(topology.name(), topology.processes().over(implied));
     }
 
     private static Stream<Members> of(List<SystemChoice> systems, List<World> topologies) {

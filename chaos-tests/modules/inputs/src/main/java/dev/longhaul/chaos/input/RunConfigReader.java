@@ -116,6 +116,10 @@ final class RunConfigReader {
         EarlierSettings earlier = new EarlierSettings(values, chosenSystems);
         earlier.takeLinks().ifPresent(links -> commandWithoutSeed += " -Dlinks=" + links);
         worlds = TopologyChoices.of(values);
+        Optional<Integer> dcsHosts = values.file.flatMap(file -> file.reading().others().lockMembers());
+        if (dcsHosts.isPresent()) {
+            worlds = worlds.stream().map(world -> Quorums.withHosts(world, chosenSystems, dcsHosts.get())).toList();
+        }
         useSystems(chosenSystems);
         if (systems.stream().anyMatch(SystemChoice::isBuiltIn)) {
             earlier.takeNodeImage();

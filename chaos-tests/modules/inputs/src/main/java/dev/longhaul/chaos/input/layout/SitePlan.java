@@ -144,9 +144,8 @@ public record SitePlan(ProcessSites sites, Optional<Integer> dcsHosts) {
         if (sites.size() == voting.size()) {
             return List.of();
         }
-        Optional<String> spare = new SpareSites(topology).only();
-        if (sites.size() < hosts && spare.isPresent() && !topology.clients().contains(spare.get())) {
-            sites.add(spare.get());
+        if (sites.size() < hosts) {
+            new SpareSites(topology).onlyForServers().ifPresent(sites::add);
         }
         return sites.size() == hosts && hosts >= 3 ? sites : List.of();
     }
