@@ -78,7 +78,8 @@ public record CureFinder(List<SettingCure> known, LayoutCures layout, long rto, 
             }
             all = all.and(cure);
         }
-        return all;
+        Comparator<Change> byTime = Comparator.comparingLong(change -> change.phase().nanos());
+        return new Cure(all.changes().stream().sorted(byTime.reversed()).toList(), List.of());
     }
 
     private static List<Part> parts(List<Phase> phases) {

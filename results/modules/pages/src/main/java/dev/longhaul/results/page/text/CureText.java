@@ -35,7 +35,7 @@ public final class CureText {
         }
         cure.stubborn().forEach(phase -> sentences.add(stubborn(phase)));
         if (sentences.isEmpty()) {
-            return "Longhaul proposes no cure without a cause. Read the nodes’ logs of the trial.";
+            return "Longhaul knows no cure. Read the nodes’ logs of the trial.";
         }
         return sentences.stream().distinct().collect(Collectors.joining(" "));
     }
@@ -110,7 +110,7 @@ public final class CureText {
             case ELECTION -> "shorten the failure detection of " + layer;
             case LEASE -> "lengthen the timeouts of " + layer;
             case REPLICA -> "stop commits from waiting for one replica";
-            case ROUTING -> "give each site a second path to the leader";
+            case ROUTING -> "give the clients a second path to the leader";
             case STALE_ROUTE -> "shorten the health checks";
             case OVERLOAD -> "add capacity, or keep the leader near its storage";
             case OPERATOR -> "automate the operator’s step";
@@ -125,7 +125,7 @@ public final class CureText {
             case LEASE -> ", until the leader’s lease is well above the RTT to a quorum";
             case REPLICA -> ": drop a silent replica sooner, as PostgreSQL’s wal_sender_timeout does, or commit on any"
                     + " one of several";
-            case ROUTING -> ": run a node in a third site that forwards requests, and give each client all endpoints";
+            case ROUTING -> ": all endpoints in each client, and a node in a third site that forwards requests";
             case STALE_ROUTE -> " of the load balancer, such as HAProxy’s inter, fall and rise, and close the"
                     + " connections to a server that fails them";
             case OPERATOR -> ", as auto-unseal or an automatic failover does";
@@ -138,8 +138,8 @@ public final class CureText {
             case Cure.Settings settings -> settings.cure().price();
             case Cure.Sites sites when sites.added().isEmpty() -> "A quorum of " + layer(sites.process())
                     + " then spans two sites.";
-            case Cure.Sites sites -> Words.list(sites.added()) + " must host " + layer(sites.process())
-                    + ", and be secured like the other sites.";
+            case Cure.Sites sites -> "More machines are needed in " + Words.list(sites.added())
+                    + ", with the same protection as in the other sites.";
             case Cure.General general -> usualPrice(general.phase());
         };
     }
@@ -150,7 +150,7 @@ public final class CureText {
             case ELECTION -> "Shorter network outages cause a failover.";
             case LEASE -> "Every failover takes longer.";
             case REPLICA -> "A dropped replica lacks the latest commits, and more replicas need more sites.";
-            case ROUTING -> "A third site handles secrets.";
+            case ROUTING -> "Requests can pass through another site.";
             case STALE_ROUTE -> "A brief stall takes a healthy server out of service.";
             case OVERLOAD -> "It needs more hardware, or a move of the leader after each failover.";
             case OPERATOR -> "The automation becomes a dependency, and can act by mistake.";

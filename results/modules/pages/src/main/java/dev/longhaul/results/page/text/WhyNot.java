@@ -1,6 +1,8 @@
 package dev.longhaul.results.page.text;
 
 import dev.longhaul.results.figure.cause.Explanation;
+import dev.longhaul.results.figure.cause.OutageCause;
+import dev.longhaul.results.figure.cause.Phase;
 import dev.longhaul.results.page.document.Words;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.Run;
@@ -12,6 +14,8 @@ import dev.longhaul.results.verdict.FaultResults;
 import dev.longhaul.results.verdict.JudgedOutage;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A candidate's worst missed outage, for a reader who knows no trial or property. The first three are phrases for a
@@ -34,7 +38,12 @@ public record WhyNot(String fault, String cause, String cure, String price) {
         String fault = faults.ofTrial(worst.trial()).map(FaultResult::fault).map(MissText::fault)
                 .orElseGet(() -> Words.kind(worst.kind(), run.header(), cell));
         return Optional.of(new WhyNot(Words.sentence(fault) + ": down for " + Words.longest(worst.time()),
-                Words.sentence(CauseText.cause(why)), CureText.brief(cure), CureText.price(cure)));
+                causes(why), CureText.brief(cure), CureText.price(cure)));
+    }
+
+    private static String causes(Explanation outage) {
+        Stream<OutageCause> all = Stream.concat(Stream.of(outage.cause()), outage.causes().stream().map(Phase::cause));
+        return all.distinct().map(CauseText::label).collect(Collectors.joining(". "));
     }
 
     public String line() {
