@@ -20,3 +20,15 @@ names:
   raft_trailing_logs: {default: 10000}
   retry_interval: {default: 30s}
   disable_update_check: {default: false}
+# Followers wait for up to three timeouts. The leader's lease is half a timeout, and must cover two RTTs.
+cures:
+  - cause: election
+    settings: [{raft_multiplier: 5}, {raft_multiplier: 3}, {raft_multiplier: 2}, {raft_multiplier: 1}]
+    lasts: 3000 * raft_multiplier + 1000
+    if: [4 * rtt <= 1000 * raft_multiplier]
+    price: Shorter network outages and stalls cause an election.
+  - cause: lease
+    settings: [{raft_multiplier: 2}, {raft_multiplier: 3}, {raft_multiplier: 5}, {raft_multiplier: 10}]
+    lasts: 3000 * raft_multiplier + 1000
+    if: [4 * rtt <= 1000 * raft_multiplier]
+    price: Every failover takes longer.

@@ -19,3 +19,15 @@ names:
   auto-compaction-retention: {default: 0}
   warning-apply-duration: {default: 100ms}
   warning-unary-request-duration: {default: 300ms}
+# etcd's tuning guide asks for an election timeout of ten RTTs.
+cures:
+  - cause: election
+    settings: [{election-timeout: 2500, heartbeat-interval: 250}, {election-timeout: 1000, heartbeat-interval: 100}]
+    lasts: 2 * election-timeout + 1000
+    if: [10 * rtt <= election-timeout]
+    price: Shorter network outages and disk stalls cause an election.
+  - cause: lease
+    settings: [{election-timeout: 2500, heartbeat-interval: 250}, {election-timeout: 5000, heartbeat-interval: 500}]
+    lasts: 2 * election-timeout + 1000
+    if: [10 * rtt <= election-timeout]
+    price: Every failover takes longer.

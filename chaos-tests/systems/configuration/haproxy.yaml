@@ -20,3 +20,10 @@ names:
   option redispatch: {default: false}
   option tcpka: {default: false}
   maxconn: {in: [global]}
+# A check of a silent server takes a whole interval, and the next one follows an interval later.
+cures:
+  - cause: stale_route
+    settings: {inter: 1s, fall: 2, rise: 1}
+    lasts: (2 * fall + rise) * inter
+    if: [2 * rtt <= inter]
+    price: A server that stalls for a few seconds is taken out of service.

@@ -34,3 +34,15 @@ names:
   max_idle_connections:
     {in: [storage.postgresql, backend.postgresql], default: 2, affects: latency between the server and the database}
   max_connect_retries: {in: [storage.postgresql], default: 1}
+# Followers wait for up to three timeouts. The leader's lease is half a timeout, and must cover two RTTs.
+cures:
+  - cause: election
+    settings: [{performance_multiplier: 5}, {performance_multiplier: 3}, {performance_multiplier: 2}, {performance_multiplier: 1}]
+    lasts: 3000 * performance_multiplier + 1000
+    if: [4 * rtt <= 1000 * performance_multiplier]
+    price: Shorter network outages and stalls cause an election.
+  - cause: lease
+    settings: [{performance_multiplier: 2}, {performance_multiplier: 3}, {performance_multiplier: 5}, {performance_multiplier: 10}]
+    lasts: 3000 * performance_multiplier + 1000
+    if: [4 * rtt <= 1000 * performance_multiplier]
+    price: Every failover takes longer.

@@ -31,3 +31,10 @@ check:
             sys.exit(f"{name} is not a setting of PostgreSQL")
         if not compare_values(*row[:3], value):
             sys.exit(f"{name} is {row[3] or 'empty'}")
+# Patroni replaces the standby in its next loop after PostgreSQL has dropped it. Strict mode needs another one for that.
+cures:
+  - cause: replica
+    settings: {wal_sender_timeout: 5s}
+    lasts: wal_sender_timeout + 1000 * loop_wait + 5000
+    if: [wal_sender_timeout >= 1, synchronous_mode_strict * synchronous_node_count + 2 <= instances]
+    price: A standby that is silent for 5 s is dropped, and without strict mode the primary may then commit alone.

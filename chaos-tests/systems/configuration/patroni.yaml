@@ -44,3 +44,9 @@ check:
             actual = actual[block]
         if str(actual.get(key)).lower() != value.lower():
             sys.exit(f"{name} is {actual.get(key)}")
+# Patroni accepts no shorter lease.
+cures:
+  - cause: election
+    settings: {ttl: 20, loop_wait: 4, retry_timeout: 8}
+    lasts: 1000 * (ttl + loop_wait + 2)
+    price: A DCS outage of over 8 s demotes the primary, unless failsafe_mode is on.

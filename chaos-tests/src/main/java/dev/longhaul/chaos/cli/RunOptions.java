@@ -1,6 +1,5 @@
 package dev.longhaul.chaos.cli;
 
-import dev.longhaul.chaos.scheduler.Estimate;
 import dev.longhaul.chaos.cluster.Operator;
 import dev.longhaul.chaos.input.RunConfig;
 import dev.longhaul.chaos.input.RunProperties;
@@ -8,6 +7,8 @@ import dev.longhaul.chaos.product.descriptor.ConfigurationFile;
 import dev.longhaul.chaos.runner.Experiment;
 import dev.longhaul.chaos.runner.PlanText;
 import dev.longhaul.chaos.runner.console.TopologyText;
+import dev.longhaul.chaos.scheduler.Estimate;
+import dev.longhaul.chaos.tool.advice.StudyAdvice;
 import dev.longhaul.chaos.tool.spark.ShardProcess;
 import dev.longhaul.chaos.tool.spark.SparkDriver;
 import dev.longhaul.results.record.FileFailure;
@@ -87,6 +88,7 @@ abstract class RunOptions implements Callable<Integer>, Flags.TakesProperties {
         Writable.directory("--runs", runs);
         TopologyText.print(run, System.out);
         configuration.ifPresent(file -> ConfigurationRun.compare(file, run, System.out::println));
+        StudyAdvice.addTo(run, System.out::println);
         Estimate.tooShort(run).ifPresent(run::warn);
         try {
             return new Experiment(run, System.out, operator(run)).aloneInTheJvm()

@@ -167,6 +167,7 @@ record Candidate(SystemChoice system, Optional<ConfigurationFile> configuration,
                 .findFirst();
         if (tested.isPresent()) {
             run.worlds().forEach(this::checkSites);
+            run.values().entries.put(system.name(), CureRecords.entry(this, run.worlds().getFirst()));
         }
         if (configuration.isEmpty() || tested.isEmpty()) {
             return;

@@ -74,6 +74,11 @@ public record RunConfig(SettingValues values, List<World> worlds, List<SystemCho
         values.current.put(system, timeouts);
     }
 
+    /** Records the timing settings that {@code advise} would change in a system. */
+    public void advise(String system, Map<String, String> settings) {
+        values.advised.put(system, settings);
+    }
+
     public boolean isCurrent(Cell cell) {
         return cell.timeouts().equals(values.current.get(cell.system()));
     }
@@ -82,6 +87,7 @@ public record RunConfig(SettingValues values, List<World> worlds, List<SystemCho
     public void inherit(RunConfig replaced) {
         values.warnings.addAll(replaced.values.warnings);
         values.current.putAll(replaced.values.current);
+        values.advised.putAll(replaced.values.advised);
     }
 
     /** The warnings about this run's inputs. */

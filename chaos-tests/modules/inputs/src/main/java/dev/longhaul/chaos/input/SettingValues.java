@@ -3,6 +3,7 @@ package dev.longhaul.chaos.input;
 import dev.longhaul.chaos.input.Setting.Rule;
 import dev.longhaul.chaos.product.descriptor.ConfigurationFile;
 import dev.longhaul.results.record.Timeouts;
+import dev.longhaul.results.record.cure.StudyEntry;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -24,6 +25,9 @@ public final class SettingValues {
     final Set<String> warnings = new LinkedHashSet<>();
     /** The timeouts from the user's configuration file, by system. */
     final Map<String, Timeouts> current = new HashMap<>();
+    /** The entries of a study's candidates, and the timing settings that {@code advise} would change, by system. */
+    final Map<String, StudyEntry> entries = new HashMap<>();
+    final Map<String, Map<String, String>> advised = new HashMap<>();
     /** The configuration file that the command line names. */
     Optional<ConfigurationFile> file = Optional.empty();
     private final Map<String, String> given;
@@ -115,6 +119,8 @@ public final class SettingValues {
         copy.modes.addAll(modes);
         copy.warnings.addAll(warnings);
         copy.current.putAll(current);
+        copy.entries.putAll(entries);
+        copy.advised.putAll(advised);
         copy.unused.addAll(unused);
         copy.parsed.putAll(parsed);
         copy.override(setting, Optional.of(value));

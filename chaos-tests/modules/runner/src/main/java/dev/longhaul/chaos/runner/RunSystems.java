@@ -14,6 +14,7 @@ import dev.longhaul.chaos.container.EngineException;
 import dev.longhaul.chaos.container.Images;
 import dev.longhaul.chaos.container.Images.Image;
 import dev.longhaul.chaos.input.BadChoice;
+import dev.longhaul.chaos.input.CureRecords;
 import dev.longhaul.chaos.input.RunConfig;
 import dev.longhaul.chaos.input.Settings;
 import dev.longhaul.chaos.input.Suite;
@@ -99,6 +100,7 @@ public final class RunSystems {
                 system.described().ifPresentOrElse(other -> described(other, system.timeouts()), this::own);
                 SystemRecord placed = records.remove(records.size() - 1)
                         .withCompanions(system.companions(config.worlds())).withRoles(roles(system));
+                placed = CureRecords.of(config, system).map(placed::withCures).orElse(placed);
                 records.add(system.roles().isEmpty() ? placed : placed.withLinkFaults());
             }
             system.fill().ifPresent(fill -> filled(system, fill, config.worlds()));

@@ -1,11 +1,14 @@
 package dev.longhaul.chaos.product.tuning;
 
 import dev.longhaul.results.record.SystemRecord.Setting;
+import dev.longhaul.results.record.cure.SettingCure;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.ToLongFunction;
 
 /**
  * The settings of a system's programs, by the products' own names. Each layer, such as a deployment or a study,
@@ -136,6 +139,30 @@ public record ProductSettings(List<SettingPlace> places, Map<String, Choice> cho
         places.forEach(place -> place.settings().forEach(known -> values.put(VARIABLE + known.name(), known.usual())));
         listed().forEach(setting -> values.put(VARIABLE + setting.name(), setting.value()));
         return values;
+    }
+
+    /**
+     * Returns the programs' cures, compared with these settings.
+     *
+     * @param nodes the process that the nodes run
+     * @param timeouts the values of the timing settings
+     * @param rtt the longest one, in nanoseconds
+     * @param instances how many of a process there are
+     */
+    public List<SettingCure> cures(String nodes, Map<String, Long> timeouts, long rtt,
+            ToLongFunction<String> instances) {
+        Map<String, String> values = new LinkedHashMap<>();
+        variables().forEach((variable, value) -> values.put(variable.substring(VARIABLE.length()), value));
+        timeouts.forEach((name, value) -> values.put(name, value.toString()));
+        values.values().removeIf(String::isEmpty);
+        values.put("rtt", Long.toString(TimeUnit.NANOSECONDS.toMillis(rtt)));
+        List<SettingCure> cures = new ArrayList<>();
+        for (SettingPlace place : places) {
+            values.put("instances", Long.toString(instances.applyAsLong(place.process())));
+            String layer = place.process().equals(nodes) ? "" : place.process();
+            place.list().cures().forEach(cure -> cure.applyTo(layer, values).ifPresent(cures::add));
+        }
+        return cures;
     }
 
     /** Whether a setting has another value than that of a switch that is off. */

@@ -30,15 +30,15 @@ import java.util.stream.Stream;
  */
 public record SettingList(FileFormat format, List<String> blocks, boolean nested, List<KnownSetting> declared,
         List<String> reserved, List<String> unchecked, String variablePrefix, Optional<Pattern> rejects,
-        List<String> check) {
+        List<String> check, List<DeclaredCure> cures) {
     static final List<String> KEYS = List.of("like", "format", "in", "nested", "names", "reserved", "unchecked",
-            "variablePrefix", "rejects", "check");
+            "variablePrefix", "rejects", "check", DeclaredCure.KEY);
     private static final List<String> SHIPPED = List.of("consul", "etcd", "haproxy", "openbao", "patroni",
             "patroni-postgresql", "postgresql");
     private static final String FOLDER = "/dev/longhaul/chaos/product/descriptor/";
     private static final int MOST = 100;
     private static final SettingList EMPTY = new SettingList(FileFormat.FLAGS, List.of(""), true, List.of(), List.of(),
-            List.of(), "", Optional.empty(), List.of());
+            List.of(), "", Optional.empty(), List.of(), List.of());
     private static final Map<String, SettingList> LOADED = new ConcurrentHashMap<>();
 
     static SettingList shipped(String name) {
@@ -68,7 +68,8 @@ public record SettingList(FileFormat format, List<String> blocks, boolean nested
                 fields.has("nested") ? yes(fields, "nested") : base.nested, List.copyOf(names.values()),
                 texts(fields, "reserved", base.reserved), texts(fields, "unchecked", base.unchecked),
                 text(fields, "variablePrefix", base.variablePrefix),
-                fields.has("rejects") ? Optional.of(rejects(fields)) : base.rejects, command(fields, base.check));
+                fields.has("rejects") ? Optional.of(rejects(fields)) : base.rejects, command(fields, base.check),
+                fields.has(DeclaredCure.KEY) ? DeclaredCure.read(fields) : base.cures);
     }
 
     private static FileFormat format(Fields fields) {

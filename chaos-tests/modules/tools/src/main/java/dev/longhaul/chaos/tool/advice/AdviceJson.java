@@ -8,6 +8,7 @@ import dev.longhaul.chaos.tool.advice.SettingFigures.Figure;
 import dev.longhaul.chaos.tool.advice.Survival.Outcome;
 import dev.longhaul.results.figure.statistics.Quantile;
 import dev.longhaul.results.figure.statistics.Sample;
+import dev.longhaul.results.record.cure.SettingCure;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.List;
@@ -32,7 +33,10 @@ final class AdviceJson {
         request.warnings().forEach(text -> add(statements, Statement.of(Statement.Part.WARNING, text)));
         report.statements.forEach(statement -> add(statements, statement));
         ArrayNode topologies = root.putArray("topologies");
-        report.topologies.forEach(topology -> add(topologies, topology));
+        for (TopologyAdvice topology : report.topologies) {
+            ArrayNode cures = add(topologies, topology).putArray("cures");
+            request.settings().flatMap(own -> ReplicaWait.of(own, topology)).ifPresent(wait -> add(cures, wait.cure()));
+        }
         report.diagnosis.ifPresent(diagnosis -> root.set("logs", DiagnosisFiles.json(diagnosis)));
         return root.toPrettyString() + "\n";
     }
@@ -64,7 +68,12 @@ final class AdviceJson {
         texts.forEach(parent.putArray(key)::add);
     }
 
-    private static void add(ArrayNode topologies, TopologyAdvice topology) {
+    private static void add(ArrayNode cures, SettingCure cure) {
+        ObjectNode node = cures.addObject().put("cause", cure.cause()).put("price", cure.price());
+        cure.settings().forEach(node.putObject("settings")::put);
+    }
+
+    private static ObjectNode add(ArrayNode topologies, TopologyAdvice topology) {
         Layout layout = topology.layout();
         ObjectNode node = topologies.addObject().put("name", topology.world().name()).put("example", topology.example())
                 .put("nodes", topology.nodes()).put("votes", layout.votes()).put("quorum", layout.quorum())
@@ -88,6 +97,7 @@ final class AdviceJson {
         ArrayNode losses = node.putArray("losses");
         topology.simulation().map(TopologyAdvice.Simulation::survival)
                 .ifPresent(survival -> survival.outcomes().forEach(outcome -> add(losses, survival, outcome)));
+        return node;
     }
 
     private static ObjectNode setting(SettingFigures setting) {

@@ -40,6 +40,7 @@ final class AnswerText {
         topologies.stream().flatMap(one -> one.dcs().flatMap(Dcs::fragility).stream())
                 .forEach(text::addFragileDcs);
         own.stream().filter(one -> !one.criticalSites().isEmpty()).forEach(text::addLayout);
+        request.settings().ifPresent(text::addReplicaWait);
         text.cases().map(one -> one.advice().product()).distinct().toList().forEach(text::addTimeouts);
         own.stream().filter(one -> one.criticalSites().isEmpty()).forEach(text::addLayout);
         topologies.forEach(text::addSimulation);
@@ -89,6 +90,11 @@ final class AnswerText {
     private void addFragileDcs(String consequence) {
         statements.add(Statement.of(Part.ANSWER, "The DCS is a single point of failure."));
         statements.add(Statement.of(Part.ANSWER, consequence));
+    }
+
+    private void addReplicaWait(CurrentSettings settings) {
+        topologies.stream().flatMap(topology -> ReplicaWait.of(settings, topology).stream()).findFirst()
+                .ifPresent(wait -> statements.addAll(wait.statements()));
     }
 
     private void addPreVote(CurrentSettings settings) {

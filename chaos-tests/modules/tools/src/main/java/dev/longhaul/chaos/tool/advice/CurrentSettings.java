@@ -87,6 +87,11 @@ public record CurrentSettings(Tuning tuning, String system, Optional<Configurati
         return timing(system).settings().orElseThrow().tuning();
     }
 
+    /** Returns the shipped system that has a product's timing settings. */
+    static Optional<String> systemOf(Tuning product) {
+        return SYSTEMS.stream().filter(system -> tuning(system).title().equals(product.title())).findFirst();
+    }
+
     private static String systemWith(String word) {
         Set<String> names = Terms.is(word) ? Terms.parse(word).keySet() : Set.of();
         return SYSTEMS.stream().filter(system -> names.stream().anyMatch(name -> tuning(system).name(name).isPresent()))

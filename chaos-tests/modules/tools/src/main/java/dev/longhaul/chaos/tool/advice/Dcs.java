@@ -32,7 +32,8 @@ record Dcs(String product, boolean named, DcsMembers members, Optional<LockServe
         Layout databases, int standbys, boolean failsafe, Sample timeToLeader) {
 
     /** What the advice reads from Patroni's file besides the timeouts. */
-    static final List<String> SETTINGS = List.of("failsafe_mode", "synchronous_mode", "synchronous_node_count");
+    static final List<String> SETTINGS = List.of("failsafe_mode", "synchronous_mode", "synchronous_node_count",
+            "synchronous_mode_strict", "wal_sender_timeout");
 
     private static final String ETCD = "etcd";
     private static final String CONSUL = "Consul";

@@ -22,7 +22,7 @@ public final class StudyLines {
             change.cure().settings().forEach((name, value) -> {
                 // The study may name the setting with its process.
                 settings.keySet().removeIf(own -> own.endsWith("." + name));
-                settings.put(name, value);
+                settings.put(name, scalar(value));
             });
         }
         Map<String, List<String>> sites = new LinkedHashMap<>(entry.sites());
@@ -32,7 +32,7 @@ public final class StudyLines {
         List<String> lines = new ArrayList<>(List.of("  " + scalar(entry.name()) + ":"));
         entry.keys().forEach((key, value) -> lines.add("    " + key + ": " + value));
         if (!settings.isEmpty()) {
-            lines.add("    settings: " + mapping(settings, StudyLines::scalar));
+            lines.add("    settings: " + mapping(settings, Function.identity()));
         }
         if (!sites.isEmpty()) {
             lines.add("    sites: " + mapping(sites, all -> sequence(all, StudyLines::scalar)));
