@@ -28,6 +28,7 @@ jobs:
           - long
           - data
           - products
+          - settings
           - consul
           - calibration
           - compose

@@ -17,6 +17,7 @@ import dev.longhaul.chaos.workload.Mix.Share;
 import dev.longhaul.chaos.workload.Workload;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.RunEvent;
+import dev.longhaul.results.record.SystemRecord;
 import dev.longhaul.text.Warnings;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -47,6 +48,9 @@ public final class Differences {
             } else if (system.timersOnly()) {
                 unapplied(values, Stream.of(Settings.NODE_ELECTION_TIMER), system.name() + ", which has its own timer");
                 reportPreVote(values, system);
+                system.described().orElseThrow().descriptor().settings().written().stream()
+                        .filter(choice -> choice.setting().source() != SystemRecord.Setting.Source.CONFIG)
+                        .forEach(choice -> report("The simulation ignores " + choice.setting().key() + "."));
             }
             if (system.isBuiltIn()) {
                 unapplied(values, Stream.of(Settings.SYSCTLS), system.name() + ". It applies only to products");

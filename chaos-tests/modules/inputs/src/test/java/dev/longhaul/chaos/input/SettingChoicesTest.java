@@ -205,6 +205,8 @@ class SettingChoicesTest {
             assertThat(changed(candidate(keys))).containsEntry("openbao.max_parallel", "32")
                     .doesNotContainKeys("openbao.max_idle_connections", "openbao.disable_standby_reads");
         }
+        Files.copy(file, folder.resolve("vault.hcl"));
+        assertThat(changed(candidate("vault.hcl"))).containsEntry("vault.max_parallel", "32");
         assertThatThrownBy(() -> candidate("{system: openbao, config: bao.hcl}")).hasMessageContaining("does not run");
         assertThatThrownBy(() -> ConfigurationFile.readTimed(file)).hasMessageContaining("longhaul decision");
     }

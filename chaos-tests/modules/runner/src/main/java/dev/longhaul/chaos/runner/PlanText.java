@@ -10,6 +10,7 @@ import dev.longhaul.chaos.input.layout.SiteLosses;
 import dev.longhaul.chaos.plan.Plan;
 import dev.longhaul.chaos.plan.Retest;
 import dev.longhaul.chaos.product.cluster.DescribedSystem;
+import dev.longhaul.chaos.product.descriptor.NodeTiming;
 import dev.longhaul.chaos.product.descriptor.SystemDescriptor;
 import dev.longhaul.chaos.runner.console.Progress;
 import dev.longhaul.chaos.runner.console.TrialWords;
@@ -26,6 +27,8 @@ import dev.longhaul.results.figure.statistics.Numbers;
 import dev.longhaul.results.page.document.Words;
 import dev.longhaul.results.page.text.MissText;
 import dev.longhaul.results.record.ServiceInstance;
+import dev.longhaul.results.record.SystemRecord.Setting;
+import dev.longhaul.results.record.Timeouts;
 import dev.longhaul.results.record.TrialKind;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -88,6 +91,7 @@ public record PlanText(RunConfig config) {
             lines.addAll(processes(cell.system().instances(topology)));
             Quorums.siteLosses(cell.system(), topology, cell.cell().timeouts())
                     .ifPresent(losses -> lines.addAll(siteLosses(losses)));
+            lines.addAll(settings(cell.system().described().orElseThrow().descriptor(), cell.cell().timeouts()));
         }
         start.trials(configuration)
                 .forEach((kind, n) -> lines.add(String.format(Locale.ROOT, "%5d  %s", n, name(kind, cell))));
@@ -119,6 +123,21 @@ public record PlanText(RunConfig config) {
         List<String> lines = new ArrayList<>();
         bySite.forEach((site, kinds) -> lines.add("       in " + site + ": " + kinds.entrySet().stream()
                 .map(kind -> counted(kind.getKey(), kind.getValue())).collect(Collectors.joining(", "))));
+        return lines;
+    }
+
+    /** Returns a line for each process with a value that a study chose, or that is not the vendor's default. */
+    private static List<String> settings(SystemDescriptor system, Timeouts timeouts) {
+        Map<String, List<String>> byProcess = new LinkedHashMap<>();
+        for (Setting setting : NodeTiming.listed(system, timeouts)) {
+            boolean differs = !setting.isDefault() && setting.source() != Setting.Source.TESTBED;
+            if (differs || setting.source() == Setting.Source.STUDY) {
+                byProcess.computeIfAbsent(setting.process(), _ -> new ArrayList<>())
+                        .add(setting.name() + "=" + setting.value());
+            }
+        }
+        List<String> lines = new ArrayList<>();
+        byProcess.forEach((process, values) -> lines.add("       " + process + " has " + String.join(", ", values)));
         return lines;
     }
 

@@ -27,6 +27,7 @@ public final class SystemInputs {
     private static final Set<String> NEUTRAL = Set.of("name", "title", "licence", "category", "tried", "compose",
             "directory", "variables", "profiles", "topology", "storesData", SettingPlace.KEY, StatedSetting.KEY);
     private static final String PROCESSES = "processes";
+    private static final String START_SCRIPT = "/start.sh";
     private static final Set<String> RELEASE_FILES = Set.of("chart", "values", "manifests");
 
     private SystemInputs() {
@@ -66,6 +67,11 @@ public final class SystemInputs {
     private static JsonNode asReleased(JsonNode part) {
         if (part.at("/operations/delete/ask").asText().matches("DELETE /v1/.+/data/.+")) {
             ((ObjectNode) part.get("operations")).remove("delete");
+        }
+        for (JsonNode process : part) {
+            if (process.path("files") instanceof ObjectNode files && files.has(START_SCRIPT)) {
+                files.put(START_SCRIPT, files.get(START_SCRIPT).asText().replace(" \"$@\"", ""));
+            }
         }
         if (part.at("/direct").asText().equals("X-Vault-No-Request-Forwarding")) {
             ((ObjectNode) part).remove("direct");

@@ -22,7 +22,7 @@ public final class SystemFiles {
             "openbao-snapshots", "openbao-standby-reads", "openbao-tls", "patroni", "patroni-strict",
             "patroni-synchronous",
             "postgres-standby",
-            "vault", "vault-tls"));
+            "vault", "vault-patroni", "vault-tls"));
     /** Products that are asked through a client program, which lies beside the descriptor. */
     static final ProjectFiles WITH_CLIENTS = new ProjectFiles("clients",
             List.of("cassandra", "nats", "valkey", "zookeeper"));

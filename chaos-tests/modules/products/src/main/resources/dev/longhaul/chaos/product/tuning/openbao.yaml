@@ -31,7 +31,11 @@ wrappers:
   - {at: 'server\.(standalone|ha|ha\.raft)\.config|injector|csi|externalConfig', as: ignored}
   - {at: 'server\.ha\.replicas|^spec\.size', as: fact, name: members}
 systems:
-  - {system: openbao-patroni-strict, when: '(storage|backend)\.postgresql and not \w+\.raft'}
+  - system: openbao-patroni-strict
+    when: '(storage|backend)\.postgresql and not \w+\.raft and disable_standby_reads|seal\.static|initialize|\$BAO_\w+'
+  - system: openbao-patroni-strict
+    when: '(storage|backend)\.postgresql and not \w+\.raft and @file|@wrapper|@image|listener\.tcp\.tls_cert_file = .*bao.*'
+  - {system: vault-patroni, when: '(storage|backend)\.postgresql and not \w+\.raft'}
   - {system: openbao, when: 'disable_standby_reads = true|1'}
   - {system: openbao-standby-reads, when: '@file|@wrapper = .*bao.*'}
   - {system: openbao-standby-reads, when: '@image = (.*/)?(open)?bao[\w-]*([:@].*)?'}

@@ -134,11 +134,11 @@ class DigestKeyTest {
             Map<String, Map<String, Digest>> inputs = SystemInputs.digests(system);
 
             // These changes shape trials: the connection pool, a leader that needs no majority, and the standby's site.
-            Map<String, String> changed = Map.of("processes", "openbao-(patroni.*|postgres|replica)|patroni-.*",
-                    "roles", "openbao-(patroni.*|postgres)|patroni.*", "lists", "(openbao-patroni|patroni-).*",
-                    "placement", "openbao-patroni.*");
+            Map<String, String> changed = Map.of("processes", "openbao-(patroni.*|postgres|replica)|patroni.*",
+                    "roles", "openbao-(patroni.*|postgres)|patroni.*", "lists", "(openbao-)?patroni.*",
+                    "placement", "openbao-patroni.*", "setup", "patroni.*");
             Map<String, Digest> parts = new HashMap<>(inputs.get("the descriptor of " + system.name()));
-            if (system.name().startsWith("patroni-")) {
+            if (system.name().startsWith("patroni")) {
                 assertThat(parts.remove("placement")).as("a new part").isNotNull();
             }
 

@@ -159,6 +159,9 @@ record RecordScope(Facts facts, RecordInputs inputs) {
                     .distinct().collect(Collectors.joining("; ")));
             new TreeMap<>(system.settings()).values().forEach(configuration::note);
         }
+        system.productSettings().values().stream().flatMap(List::stream).filter(setting -> !setting.isDefault())
+                .filter(setting -> setting.source() != SystemRecord.Setting.Source.TIMEOUTS).map(RecordScope::text)
+                .distinct().forEach(configuration::note);
         system.routing().ifPresent(routing -> configuration.note(routing.description()));
         if (system.takesDetours()) {
             configuration.note("While that fails, they try every node and allow forwarding");
@@ -223,5 +226,11 @@ record RecordScope(Facts facts, RecordInputs inputs) {
                 .text(" The trials ran " + run.backendDescription().phrase() + ". " + run.backendDescription().setup()
                         + " This evidence has the following limits:"))
                 .list(limits.stream().map(Prose::of).toList());
+    }
+
+    private static String text(SystemRecord.Setting setting) {
+        String usual = setting.vendorDefault().isEmpty() ? "" : " (default: " + setting.vendorDefault() + ")";
+        return setting.key() + " = " + setting.value() + usual
+                + (setting.reason().isEmpty() ? "" : ". " + setting.reason());
     }
 }
