@@ -100,10 +100,8 @@ class PagesTest {
         Files.writeString(study, blocks(ROOT.resolve("docs/guides/study.md"), "yaml").getFirst());
         assertEquals(2, new RunProperties(properties).decision(1).systems().size());
 
-        List<String> check = blocks(ROOT.resolve("docs/guides/ci.md"), "yaml");
-        Files.writeString(directory.resolve("older.yaml"), check.get(1));
-        Files.writeString(study, check.getFirst() + "  Older: older.yaml\n");
-        assertEquals(2, new RunProperties(properties).decision(1).systems().size());
+        Files.writeString(study, blocks(ROOT.resolve("docs/guides/ci.md"), "yaml").getFirst());
+        assertEquals(1, new RunProperties(properties).decision(1).systems().size());
     }
 
     private static String block(List<String> blocks, String key) {

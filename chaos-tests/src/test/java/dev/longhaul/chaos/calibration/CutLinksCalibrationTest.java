@@ -137,7 +137,7 @@ class CutLinksCalibrationTest {
         assertThat(coverage.untested()).noneMatch(fault -> fault.scope() == RequiredFault.Scope.LINK);
         assertThat(mustBeCut && listed).as("seed " + seed + ": " + label).isFalse();
         assertThat(found.status()).isEqualTo(listed ? Status.PROVISIONAL : Status.MISSES_OBJECTIVE);
-        assertThat(row(folder, label)).contains(listed ? "Not tested" : "all clients");
+        assertThat(row(folder, label)).contains(listed ? "Not tested" : "over").doesNotContain("clients in");
     }
 
     @Test
@@ -148,7 +148,7 @@ class CutLinksCalibrationTest {
         });
 
         assertThat(found.status()).isEqualTo(Status.MISSES_OBJECTIVE);
-        assertThat(row(folder, FOLLOWERS)).contains("over", "all clients");
+        assertThat(row(folder, FOLLOWERS)).contains("over").doesNotContain("clients in");
     }
 
     @Test

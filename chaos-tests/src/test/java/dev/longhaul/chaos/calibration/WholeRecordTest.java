@@ -179,7 +179,7 @@ class WholeRecordTest {
         assertThat(analysis.exitCode()).isEqualTo(exitCode);
         assertThat(found.status()).isEqualTo(exitCode == 0 ? Status.PROVISIONAL : Status.MISSES_OBJECTIVE);
         if (exitCode != 0) {
-            assertEveryOutputSays("Clients had an outage of 2[0-5][^(]*\\(trial t1, " + kind.label());
+            assertEveryOutputSays("Clients had an outage of 2[0-5][^(]*\\((trial t1, )?" + kind.label());
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.longhaul.results.page;
 
 import static dev.longhaul.results.page.DecisionPageTest.firstScreen;
+import static dev.longhaul.results.page.DecisionPageTest.lastSide;
 import static dev.longhaul.results.page.DecisionPageTest.page;
 import static dev.longhaul.results.page.DecisionPageTest.plain;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -75,7 +76,7 @@ class DecisionClaimsTest {
 
     @Test
     void aPromotionAddsTheOperatorsTime() {
-        assertThat(screen(failover().step("promote", Purpose.RECOVERY, 1500, 2000)))
+        assertThat(plain(page(failover().step("promote", Purpose.RECOVERY, 1500, 2000).run())))
                 .contains("An operator must act after a leader kill. Add your response time",
                         "1 of 1 failure, if an operator acts at once")
                 .doesNotContain("Failover is automatic");
@@ -93,7 +94,7 @@ class DecisionClaimsTest {
         Drill drill = failover().trial(TrialKind.WITHDRAWAL).access("secret", "eu", 100, 110, Answer.HONOURED)
                 .access("secret", "us", 200, 250, Answer.WITHDRAWN).access("secret", "eu", 330, 340, Answer.REFUSED);
 
-        assertThat(screen(drill)).contains("No replaced secret still worked in its revocation trials.");
+        assertThat(lastSide(page(drill.run()))).contains("No replaced secret still worked in its revocation trials.");
     }
 
     @Test
@@ -131,11 +132,11 @@ class DecisionClaimsTest {
     @Test
     void theFeaturesThatWereOffAreNotTested(@TempDir Path folder) throws IOException {
         Run run = RunReader.read(Path.of("src/test/resources/stored-runs/study"));
-        assertThat(firstScreen(page(run))).doesNotContain("TLS", "audit");
+        assertThat(lastSide(page(run))).doesNotContain("TLS", "audit");
 
         Files.writeString(folder.resolve("run.json"), Files.readString(run.directory().resolve("run.json"))
                 .replace("\"licence\":", "\"disabled\": [\"tls\", \"audit_devices\"], \"licence\":"));
-        assertThat(firstScreen(page(run.withHeader(RunReader.header(folder)))))
+        assertThat(lastSide(page(run.withHeader(RunReader.header(folder)))))
                 .containsPattern("Not tested .*TLS, audit devices");
     }
 
@@ -156,6 +157,6 @@ class DecisionClaimsTest {
 
     @Test
     void aKillTestsNoPowerLoss() {
-        assertThat(screen(failover())).containsPattern("Not tested .*power loss");
+        assertThat(lastSide(page(failover().run()))).containsPattern("Not tested .*power loss");
     }
 }

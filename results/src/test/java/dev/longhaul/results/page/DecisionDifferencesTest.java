@@ -2,6 +2,7 @@ package dev.longhaul.results.page;
 
 import static dev.longhaul.results.page.DecisionPageTest.assertHas;
 import static dev.longhaul.results.page.DecisionPageTest.firstScreen;
+import static dev.longhaul.results.page.DecisionPageTest.lastSide;
 import static dev.longhaul.results.page.DecisionPageTest.page;
 import static dev.longhaul.results.page.DecisionPageTest.text;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -37,8 +38,10 @@ class DecisionDifferencesTest {
 
     @Test
     void anIntervalThatContainsZeroIsATie() {
-        assertHas(firstScreen(page(two(9, 2300).run())), "with no clear difference in write downtime",
-                "No clear difference: median", "(95% CI −124 ms to 724 ms)");
+        String page = page(two(9, 2300).run());
+
+        assertHas(firstScreen(page), "with no clear difference in write downtime");
+        assertHas(lastSide(page), "No clear difference: median", "(95% CI −124 ms to 724 ms)");
     }
 
     @Test
@@ -49,7 +52,7 @@ class DecisionDifferencesTest {
     @Test
     void trialsThatDriftOnOneClusterGiveNoInterval() {
         Drill drill = kills(kills(new Drill().oneCluster(), "A", 9, 2000, i -> i % 3), "B", 9, 2500, i -> i % 3);
-        assertHas(firstScreen(page(drill.run())), "No clear difference:", "too few independent trials");
+        assertHas(lastSide(page(drill.run())), "No clear difference:", "too few independent trials");
     }
 
     @Test

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.longhaul.results.page.animation.Chromium;
 import dev.longhaul.results.page.chart.Svg;
 import dev.longhaul.results.record.RunReader;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -52,6 +53,14 @@ class DecisionLayoutTest {
 
         assertEquals("fits; fits; fits; fits", browser.title(
                 "<head><meta charset=utf-8><title></title></head><body>" + frames + "</body>", 1400, 1000, PROBLEMS));
+    }
+
+    @Test
+    void thePublishedPagePrintsOnFourSheetsOfLetterAndA4() throws Exception {
+        String page = Files.readString(Path.of("example/secrets-managers/decision.html"));
+
+        assertEquals(4, browser.sheets(page));
+        assertEquals(4, browser.sheets(page.replace("<main>", "<style>@page{size:Letter}</style><main>")));
     }
 
     @Test

@@ -77,6 +77,11 @@ class DecisionPageTest {
                 .replaceAll("(?s)<(title|desc|details)\\b.*?</\\1>", ""));
     }
 
+    /** Returns the text of the last side, which has the evidence. */
+    static String lastSide(String page) {
+        return plain(new ReportParts(page).part("record").html());
+    }
+
     static void assertHas(String text, String... parts) {
         Stream.of(parts).forEach(part -> assertTrue(text.contains(part), () -> "no '" + part + "' in: " + text));
     }

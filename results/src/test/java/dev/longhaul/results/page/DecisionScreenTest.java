@@ -2,6 +2,7 @@ package dev.longhaul.results.page;
 
 import static dev.longhaul.results.page.DecisionPageTest.assertHas;
 import static dev.longhaul.results.page.DecisionPageTest.firstScreen;
+import static dev.longhaul.results.page.DecisionPageTest.lastSide;
 import static dev.longhaul.results.page.DecisionPageTest.page;
 import static dev.longhaul.results.page.DecisionPageTest.report;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -130,7 +131,8 @@ class DecisionScreenTest {
                 "1 node, postgres in eu");
         assertHas(firstScreen(page), "Only stretched provisionally met the tested objectives without relying on short",
                 "tuned: Saves about 4 s in a typical failover, but its short timeouts may cause spurious",
-                "Low confidence: 3 trials", "Not tested Region loss, leader partition,", "'longhaul record'");
+                "'longhaul record'");
+        assertHas(lastSide(page), "Low confidence: 3 trials", "Not tested Region loss, leader partition,");
         assertHas(report(run), "on &lt;PostgreSQL&gt;", "us: 1 node; eu: 1 node, postgres; ap: 1 node",
                 "<pre>longhaul decision -Ddeployments=all -Dadd=");
         assertHas(firstScreen(report(run)),
@@ -180,7 +182,7 @@ class DecisionScreenTest {
         assertHas(firstScreen(page), "A network silence of over 1.9 s can cause an election");
         assertHas(report(run), "but its short timeouts pay off only if you have fewer than",
                 "tuned is better than stretched if silences of");
-        assertFalse(firstScreen(page).contains("network silences"), firstScreen(page));
+        assertFalse(lastSide(page).contains("network silences"), firstScreen(page));
     }
 
     @Test
@@ -225,7 +227,7 @@ class DecisionScreenTest {
         Run run = searched(tested(deployments().system("peers", "peers").leaderless(), 3000).run());
 
         assertHas(report(run), "Leaderless");
-        assertFalse(firstScreen(page(run)).contains("network silences"), firstScreen(page(run)));
+        assertFalse(lastSide(page(run)).contains("network silences"), firstScreen(page(run)));
     }
 
     @Test
@@ -233,14 +235,15 @@ class DecisionScreenTest {
         Drill drill = tested(new Drill().system("first", "first").category("cache"), 1000).trial(TrialKind.TOLERANCE);
         Run run = searched(tested(drill.system("second", "second").category("vault"), 1000).run());
 
-        assertHas(firstScreen(page(run)), "network silences (for second)");
+        assertHas(lastSide(page(run)), "network silences (for second)");
     }
 
     @Test
     void aRunWithoutFailoversShowsWhatItDidMeasure() {
         String page = page(searched(new Drill().trial(TrialKind.TOLERANCE).run()));
 
-        assertHas(page.substring(0, page.indexOf("</header>")), "figure=\"tolerance ", "No failover was measured");
+        assertHas(page.substring(0, page.indexOf("</header>")), "figure=\"tolerance ");
+        assertHas(lastSide(page), "No failover was measured");
     }
 
     @Test
@@ -302,7 +305,7 @@ class DecisionScreenTest {
     void nothingIsAdvisedIfNothingPasses() {
         String screen = firstScreen(page(deployments().objective(Goals.RTO, 500 * MS).run()));
 
-        assertHas(screen, "No product met all objectives", "Reasons tuned: Clients waited");
+        assertHas(screen, "No product met all objectives", "Reasons", "tuned: Clients waited");
         assertFalse(screen.contains("Run ") || screen.contains("Recommended"), screen);
     }
 

@@ -4,6 +4,7 @@ import static dev.longhaul.results.page.DecisionPageTest.KILL;
 import static dev.longhaul.results.page.DecisionPageTest.assertHas;
 import static dev.longhaul.results.page.DecisionPageTest.cell;
 import static dev.longhaul.results.page.DecisionPageTest.firstScreen;
+import static dev.longhaul.results.page.DecisionPageTest.lastSide;
 import static dev.longhaul.results.page.DecisionPageTest.page;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -31,10 +32,10 @@ class DecisionTrialsTest {
         assertHas(cell(killed(1), KILL), "○ RTO met in 1 trial");
         assertEquals("95%", cell(killed(1), "n = 1"));
         assertHas(cell(killed(1), "Lost writes"), "0 of 2 checked", "○ RPO met in 1 trial");
-        assertHas(firstScreen(page(killed(3).run())), "Low confidence: 3 trials", "might still miss the RTO");
-        assertFalse(firstScreen(page(killed(3).run())).contains("63%"));
+        assertHas(lastSide(page(killed(3).run())), "Low confidence: 3 trials", "might still miss the RTO");
+        assertFalse(lastSide(page(killed(3).run())).contains("63%"));
         assertEquals("63%", cell(killed(3), "n = 3"));
-        assertHas(firstScreen(page(killed(9).run())), "Moderate confidence: 9 trials", "29%");
+        assertHas(lastSide(page(killed(9).run())), "Moderate confidence: 9 trials", "29%");
         assertHas(cell(killed(58), KILL), "○ RTO met");
         assertHas(cell(killed(59), KILL), "✓ RTO met");
         assertHas(cell(killed(59), "Verdict"), "Provisional pass");
@@ -42,9 +43,9 @@ class DecisionTrialsTest {
 
     @Test
     void theConfidenceLevelFollowsTheBoundOnTheMissRate() {
-        assertHas(firstScreen(page(killed(6).run())), "Low confidence: 6 trials", "40%");
-        assertHas(firstScreen(page(killed(58).run())), "Moderate confidence: 58 trials");
-        assertHas(firstScreen(page(killed(59).run())), "High confidence: 59 trials");
+        assertHas(lastSide(page(killed(6).run())), "Low confidence: 6 trials", "40%");
+        assertHas(lastSide(page(killed(58).run())), "Moderate confidence: 58 trials");
+        assertHas(lastSide(page(killed(59).run())), "High confidence: 59 trials");
     }
 
     @Test
@@ -106,7 +107,7 @@ class DecisionTrialsTest {
         revoked(drill).fault("cut_off", 1, 150, 9000).invalid("the host was busy");
         assertFalse(cell(drill, "Revocation delay").contains("Objective met"));
         assertHas(cell(drill, "Revocation delay"), "One fault has no valid trial");
-        assertHas(firstScreen(page(drill.run())), "deletes, revocation,");
+        assertHas(lastSide(page(drill.run())), "deletes, revocation,");
 
         revoked(drill).fault("cut_off", 1, 150, 9000);
         assertHas(cell(drill, "Revocation delay"), "Objective met");

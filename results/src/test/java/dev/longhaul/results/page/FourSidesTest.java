@@ -2,6 +2,7 @@ package dev.longhaul.results.page;
 
 import static dev.longhaul.results.page.DecisionPageTest.assertHas;
 import static dev.longhaul.results.page.DecisionPageTest.firstScreen;
+import static dev.longhaul.results.page.DecisionPageTest.lastSide;
 import static dev.longhaul.results.page.DecisionPageTest.page;
 import static dev.longhaul.results.page.DecisionPageTest.plain;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -68,7 +69,7 @@ class FourSidesTest {
         String page = page(planted().run());
 
         assertTrue(new ReportParts(page).row("store").startsWith("store | ! 9 s site us down; worst of 2 |"));
-        assertHas(firstScreen(page), "within the RTO after 1 of 2 failures");
+        assertHas(lastSide(page), "within the RTO after 1 of 2 failures");
     }
 
     @Test

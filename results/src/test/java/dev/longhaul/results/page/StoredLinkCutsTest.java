@@ -30,7 +30,7 @@ class StoredLinkCutsTest {
                 .containsIgnoringCase("a cut of the link eu-west-1–ap-northeast-1");
         assertThat(page).as("the candidate with manual failover has that link, and Barbican a standby")
                 .containsPattern("Link eu-west-1 to us-east-1 [^–]* Not tested Link")
-                .containsPattern("Follower [^–]* barbican1");
+                .containsPattern("Follower [^–]* Server");
         assertThat(files.get(PageFiles.REPORT)).contains("older than the rule that requires it, and keeps its verdict");
     }
 }

@@ -13,6 +13,7 @@ import dev.longhaul.results.figure.statistics.Sample;
 import dev.longhaul.results.page.RoundTripPage;
 import dev.longhaul.results.page.document.Document;
 import dev.longhaul.results.page.document.Setting;
+import dev.longhaul.results.page.text.VendorLimit;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.Timeouts;
 import java.io.IOException;

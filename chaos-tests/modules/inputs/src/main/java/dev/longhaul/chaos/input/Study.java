@@ -168,6 +168,20 @@ public final class Study {
                 : Optional.empty();
     }
 
+    /** Returns the rates of the load as they are written. */
+    Map<String, String> rates() {
+        Map<String, String> rates = new LinkedHashMap<>();
+        if (fields.has("load")) {
+            Fields load = StatedLoad.fields(fields, "load");
+            load.keys().stream().filter(key -> !key.equals("burst")).forEach(key -> rates.put(key, load.text(key)));
+        }
+        return rates;
+    }
+
+    String budget() {
+        return fields.has("budget") ? fields.text("budget") : "";
+    }
+
     List<Candidate> candidates() {
         Fields all = entries();
         List<Candidate> candidates = new ArrayList<>();

@@ -11,6 +11,7 @@ import dev.longhaul.chaos.container.LinkServer;
 import dev.longhaul.chaos.input.BadChoice;
 import dev.longhaul.chaos.input.RunConfig;
 import dev.longhaul.chaos.input.Settings;
+import dev.longhaul.chaos.input.StudyRecords;
 import dev.longhaul.chaos.input.schedule.Schedule;
 import dev.longhaul.chaos.plan.Plan;
 import dev.longhaul.chaos.plan.Plan.WorldPlan;
@@ -28,6 +29,7 @@ import dev.longhaul.chaos.simulator.invariant.Invariants;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.page.document.TerminalText;
+import dev.longhaul.results.page.section.StoredStudy;
 import dev.longhaul.results.page.text.ObjectiveText;
 import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.record.RunReader;
@@ -154,6 +156,8 @@ public final class Experiment {
                 backend.expectKills();
             }
             Capacity capacity = capacity(backend, host);
+            // The user may edit the file while the images are pulled.
+            Optional<StoredStudy> study = StudyRecords.of(config);
             RunSystems systems = console.stillBusy("building and pulling images", () -> new RunSystems(config, backend,
                     earlier.map(before -> before.header().systems()).orElse(List.of())));
             earlier.ifPresent(before -> {
@@ -170,6 +174,9 @@ public final class Experiment {
             RunWriter writer = header.begin(directory, files);
             backend.keepIn(directory);
             try (writer; ShutdownHook stop = new ShutdownHook(writer)) {
+                if (study.isPresent()) {
+                    study.get().write(directory);
+                }
                 boolean failed;
                 Closeable lines = writer::end;
                 try (lines) {

@@ -61,9 +61,7 @@ public record DistancePoint(long rtt, boolean simulated, FigureSet figures, Esti
                     FigureValue.NONE, WriteStop.of(figures.result()));
         }
         SimulatedCell.Distance distance = cell.distance().get();
-        List<Tolerance> tolerances = distance.injections().stream()
-                .collect(Collectors.groupingBy(Measurement.Injection::disturbance, TreeMap::new, Collectors.toList()))
-                .entrySet().stream().map(kind -> new Tolerance(kind.getKey(), kind.getValue(), true)).toList();
+        List<Tolerance> tolerances = tolerances(distance);
         Estimate forecast = Forecast.of(topology, tolerances, figures::writeDowntime, false)
                 .map(one -> one.elections(Forecast.MONTH)).orElse(Estimate.NONE);
         Sample served = Sample.of(distance.splitBrain().observed().stream().mapToLong(Long::longValue),
@@ -71,6 +69,12 @@ public record DistancePoint(long rtt, boolean simulated, FigureSet figures, Esti
         return new DistancePoint(distance.rtt(), true, figures, silence(tolerances), forecast,
                 distance.tested() == 0 ? FigureValue.NONE : FigureValue.of(served, distance.tested()),
                 WriteStop.of(figures.result()));
+    }
+
+    static List<Tolerance> tolerances(SimulatedCell.Distance distance) {
+        return distance.injections().stream()
+                .collect(Collectors.groupingBy(Measurement.Injection::disturbance, TreeMap::new, Collectors.toList()))
+                .entrySet().stream().map(kind -> new Tolerance(kind.getKey(), kind.getValue(), true)).toList();
     }
 
     /**

@@ -11,16 +11,19 @@ import dev.longhaul.results.page.export.DistanceJson;
 import dev.longhaul.results.page.export.JunitXml;
 import dev.longhaul.results.page.export.MetricsJson;
 import dev.longhaul.results.page.export.SummaryCsv;
+import dev.longhaul.results.page.run.AcceptanceFile;
 import dev.longhaul.results.page.run.DecisionPage;
 import dev.longhaul.results.page.run.Headline;
 import dev.longhaul.results.page.run.RecordPage;
 import dev.longhaul.results.page.run.RunReport;
 import dev.longhaul.results.page.section.RecordInputs;
+import dev.longhaul.results.page.section.StoredStudy;
 import dev.longhaul.results.page.text.Facts;
 import dev.longhaul.results.page.text.VerdictFiles;
 import dev.longhaul.results.record.FailedTest;
 import dev.longhaul.results.record.RunReader;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -51,7 +54,11 @@ public final class Report {
      */
     public static Path write(Analysis analysis, Path directory) throws IOException {
         Map<String, String> files = files(analysis, Documented.read(directory),
-                FailedTest.read(directory), RecordInputs.read(directory));
+                FailedTest.read(directory), RecordInputs.read(directory), StoredStudy.read(directory));
+        if (!files.containsKey(PageFiles.ACCEPTANCE) && Files.exists(directory.resolve(StoredStudy.FILE))) {
+            // Another objective can withdraw the recommendation that an earlier report made.
+            Files.deleteIfExists(directory.resolve(PageFiles.ACCEPTANCE));
+        }
         for (Map.Entry<String, String> file : files.entrySet()) {
             AtomicFile.write(directory.resolve(file.getKey()), file.getValue());
         }
@@ -74,6 +81,11 @@ public final class Report {
      */
     static Map<String, String> files(Analysis analysis, List<Documented> documented, Optional<FailedTest> failed,
             RecordInputs inputs) {
+        return files(analysis, documented, failed, inputs, Optional.empty());
+    }
+
+    private static Map<String, String> files(Analysis analysis, List<Documented> documented,
+            Optional<FailedTest> failed, RecordInputs inputs, Optional<StoredStudy> study) {
         Facts facts = new Facts(analysis);
         Map<String, String> files = new LinkedHashMap<>();
         // Users publish the pages and junit.xml, so these quote no text of a product.
@@ -89,9 +101,11 @@ public final class Report {
             files.put(PageFiles.RECORD, testRecord.document().html());
             files.put("findings.json", testRecord.json());
             if (compares) {
-                Document decision = DecisionPage.of(facts, documented, inputs);
+                Document decision = DecisionPage.of(facts, documented, inputs, study);
                 files.put(PageFiles.DECISION, decision.html());
                 pictures.addAll(decision.pictures());
+                study.flatMap(stored -> AcceptanceFile.of(facts, stored))
+                        .ifPresent(text -> files.put(PageFiles.ACCEPTANCE, text));
             }
         }
         pictures.forEach(picture -> files.put(Document.file(picture), picture.file()));

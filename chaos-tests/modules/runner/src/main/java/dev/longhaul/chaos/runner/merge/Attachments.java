@@ -5,6 +5,7 @@ import dev.longhaul.chaos.input.Settings;
 import dev.longhaul.results.figure.Documented;
 import dev.longhaul.results.page.section.FindingList;
 import dev.longhaul.results.page.section.RecordInputs;
+import dev.longhaul.results.page.section.StoredStudy;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,6 +20,7 @@ public final class Attachments {
     private final Map<String, Documented> documented = new LinkedHashMap<>();
     private final List<String> notes = new ArrayList<>();
     private RecordInputs inputs = RecordInputs.NONE;
+    private Optional<StoredStudy> study = Optional.empty();
 
     /** @param parts oldest first */
     public Attachments(List<EarlierTrials> parts) throws IOException {
@@ -28,6 +30,7 @@ public final class Attachments {
                 documented.put(product.name(), latest("the documented figures of " + product.name(), run,
                         Optional.ofNullable(documented.get(product.name())), Optional.of(product)).orElseThrow());
             }
+            StoredStudy.read(part.directory()).ifPresent(later -> study = Optional.of(later));
             RecordInputs own = RecordInputs.read(part.directory());
             String ended = Collections.max(List.of(inputs.endedAt(), own.endedAt()));
             inputs = new RecordInputs("", ended, List.of()).with(latest("the author", run, author(inputs), author(own)),
@@ -69,6 +72,9 @@ public final class Attachments {
     /** @param baseline replaces that of the runs */
     public void writeTo(Path directory, Optional<FindingList.Baseline> baseline) throws IOException {
         inputs.with(Optional.empty(), baseline).write(directory);
+        if (study.isPresent()) {
+            study.get().write(directory);
+        }
         if (!documented.isEmpty()) {
             Documented.write(directory, List.copyOf(documented.values()));
         }

@@ -33,6 +33,13 @@ public final class Grid {
         return grid;
     }
 
+    /** Returns a plain table of two columns. */
+    public static Grid ofPairs(String labels, String values, Map<String, String> rows) {
+        Grid grid = plain(labels, values);
+        rows.forEach((label, value) -> grid.row(List.of(Value.of(label), Value.of(value))));
+        return grid;
+    }
+
     /** Returns a row with a label, and a cell for each item. */
     public static <T> List<Value> line(Value label, List<T> items, Function<T, Value> value) {
         return Stream.concat(Stream.of(label), items.stream().map(value)).toList();

@@ -8,6 +8,8 @@ public final class PageFiles {
     public static final String DECISION = "decision.html";
     /** The test record alone, for printing. */
     public static final String RECORD = "record.html";
+    /** The study that tests the recommended candidate against the terms of the decision page. */
+    public static final String ACCEPTANCE = "acceptance.yaml";
 
     private PageFiles() {
     }

@@ -103,7 +103,7 @@ record CandidateColumns(Facts facts, List<Product> products) {
                 .brief(product.rankedFaults() + ", n = " + times.n()
                         + (valid ? "" : ", including " + (times.n() - kept) + " discarded")
                         + (Assessment.bimodal(times) ? "; range " + Answer.typical(times) : "")
-                        + fewerFaults(product) + yearly(product));
+                        + fewerFaults(product) + (facts.isForCommittee() ? "" : yearly(product)));
         return Figures.WRITE_DOWNTIME.stream().flatMap(figure -> FigureText.stall(figure, product.figures()).stream())
                 .findFirst().map(stall -> answer.mark(Status.FAIL, stall)).orElse(answer);
     }

@@ -42,6 +42,7 @@ final class CandidateSections {
         statements.put("Certainty", caveats.certainty());
         section.statements(statements).note(caveats.method());
         verdicts(section);
+        new ConsequenceTable(facts, candidates.all()).write(section);
         Section failures = page.section(FailureGrid.ID, "Failures");
         FailureGrid.write(failures, facts, candidates.all());
         DowntimeChart.of(facts, candidates.all()).ifPresent(failures::chart);

@@ -45,6 +45,20 @@ record Candidates(Facts facts, List<Product> all, List<Product> references) {
                 && all.stream().noneMatch(other -> other.best() && other.competesWith(product));
     }
 
+    /** Returns the candidate for a contract: the first of the passing favorites, if those are alternatives. */
+    Optional<Product> accepted() {
+        List<Product> passing = favorites().stream().filter(one -> one.assessment().passes()).toList();
+        if (passing.isEmpty() || ScenarioFigures.onlySchedules(facts.analysis.figures())) {
+            return Optional.empty();
+        }
+        Product first = passing.getFirst();
+        if (first.best()) {
+            return passing.stream().allMatch(first::competesWith) ? Optional.of(first) : Optional.empty();
+        }
+        boolean hasNoRival = first.contest().map(Contest::basis).equals(Optional.of(Contest.Basis.NO_RIVAL));
+        return hasNoRival && passing.size() == 1 ? Optional.of(first) : Optional.empty();
+    }
+
     String reasonsHeading() {
         return all.stream().anyMatch(Product::best) ? "Why not the others" : "Reasons";
     }
@@ -61,7 +75,7 @@ record Candidates(Facts facts, List<Product> all, List<Product> references) {
                 : new Prose().figure(product.name() + ":", CandidateSections.ID).text(" " + text);
     }
 
-    private Optional<String> reason(Product product) {
+    Optional<String> reason(Product product) {
         if (!product.assessment().passes()) {
             return Optional.of(Reasons.of(product).getFirst());
         }

@@ -11,12 +11,14 @@ import dev.longhaul.results.page.document.Section;
 import dev.longhaul.results.page.document.Words;
 import dev.longhaul.results.page.section.ApplicationSection;
 import dev.longhaul.results.page.section.ApplicationText;
+import dev.longhaul.results.page.section.BeforeAfter;
 import dev.longhaul.results.page.section.DataSizeSection;
 import dev.longhaul.results.page.section.DistanceSection;
 import dev.longhaul.results.page.section.KernelAdvice;
 import dev.longhaul.results.page.section.ProcedureText;
 import dev.longhaul.results.page.section.RecordInputs;
 import dev.longhaul.results.page.section.RecoveryText;
+import dev.longhaul.results.page.section.StoredStudy;
 import dev.longhaul.results.page.text.Facts;
 import dev.longhaul.results.page.text.HarnessNotes;
 import dev.longhaul.results.page.text.ObjectiveText;
@@ -30,6 +32,7 @@ import dev.longhaul.results.verdict.JudgedOutage;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** {@code decision.html}: which product to choose, on four printed sides. {@code report.html} has the details. */
@@ -44,24 +47,38 @@ public final class DecisionPage {
 
     /** @param documented products that were not measured, which the page only names */
     public static Document of(Facts facts, List<Documented> documented, RecordInputs inputs) {
-        return new DecisionPage(facts.shared()).document(documented, inputs);
+        return of(facts, documented, inputs, Optional.empty());
     }
 
-    private Document document(List<Documented> documented, RecordInputs inputs) {
+    /** Returns the page of a run that may have stored its study. */
+    public static Document of(Facts facts, List<Documented> documented, RecordInputs inputs,
+            Optional<StoredStudy> study) {
+        return new DecisionPage(facts.forCommittee()).document(documented, inputs, study);
+    }
+
+    private Document document(List<Documented> documented, RecordInputs inputs, Optional<StoredStudy> study) {
         String answer = HarnessNotes.title(facts.header()).orElseGet(() -> DecisionTitle.of(facts));
         Document page = new Document(TestRecord.context(facts.header(), facts.evaluation().rankings()),
                 ObjectiveText.append(answer, facts)).quoting(ProductTerms.syntax(facts)).styled("decision");
-        decision(page.top(), documented);
+        decision(page.top());
 
         Section failures = page.section(FailureGrid.ID, "What happens when something fails");
+        BeforeAfter.grid(facts, inputs).ifPresent(retest -> failures.heading("Retest of the faults that were missed")
+                .grid(retest.styled("consequences")).heading("All faults"));
         FailureGrid.write(failures, facts, candidates.all());
         DowntimeChart.of(facts, candidates.all()).ifPresent(failures::plainChart);
         DistanceSection.write(page.section(DistanceSection.ID, DistanceSection.TITLE), facts);
-        new EvidenceSide(candidates, inputs).write(page.section(RecordPage.ID, "Evidence and signatures"));
+        Section last = page.section(RecordPage.ID, "Evidence and signatures");
+        if (!new ApplicationText(facts).isWholeRun()) {
+            last.statements(evidence(documented));
+        }
+        new EvidenceSide(candidates, inputs).write(last);
+        candidates.accepted().ifPresent(product -> new AcceptanceTerms(product, study).write(last));
+        last.grid(RecordPage.signatures());
         return page;
     }
 
-    private void decision(Section top, List<Documented> documented) {
+    private void decision(Section top) {
         new DataSizeSection(facts).addAlerts(top, true);
         if (new ApplicationText(facts).isWholeRun()) {
             RunNotes.addWarnings(top, facts);
@@ -71,7 +88,7 @@ public final class DecisionPage {
         RunNotes.addDoubts(top, facts, candidates.all().stream()
                 .flatMap(one -> new TimelineText(facts, one.cell()).deadPod().stream()).toList());
         Assumptions asked = new Assumptions(candidates);
-        asked.addSettings(top);
+        asked.addConditions(top);
         top.statements(asked.question());
         Grid table = SummaryTable.of(facts);
         top.grid(table).note(SummaryTable.legend(facts));
@@ -79,22 +96,20 @@ public final class DecisionPage {
             top.note(RecoveryText.caveat(facts));
         }
         OriginNotes.warning(facts.header()).ifPresent(note -> top.warning(Prose.of(note)));
+        new ConsequenceTable(facts, candidates.all()).write(top);
 
-        Map<String, List<Prose>> lists = new LinkedHashMap<>();
-        lists.put(candidates.reasonsHeading(), candidates.reasons());
-        lists.put("Risks", new Risks(candidates).gravest());
-        top.lists(lists);
+        new Rejections(candidates).write(top);
+        top.lists(Map.of("Risks", new Risks(candidates).gravest()));
         new ApplicationSection(facts).summarize(top);
         new ProcedureText(facts).summarize(top, false);
         new KernelAdvice(facts).findings().forEach(top::text);
-        top.statements(evidence(documented));
+        top.statements(Map.of("Condition", Prose.of(new Caveats(candidates).categories())));
         top.note(Terms.key(top.plain()));
     }
 
     private Map<String, Prose> evidence(List<Documented> documented) {
         Caveats caveats = new Caveats(candidates);
         Map<String, Prose> statements = new LinkedHashMap<>();
-        statements.put("Condition", Prose.of(caveats.categories()));
         statements.put("Evidence", Prose.of(withinRto() + revocation()).add(caveats.certainty()));
         String quoted = documented.isEmpty()
                 ? ""

@@ -7,8 +7,8 @@ import dev.longhaul.results.page.document.PageFiles;
 import dev.longhaul.results.page.document.Prose;
 import dev.longhaul.results.page.document.Section;
 import dev.longhaul.results.page.document.Value;
+import dev.longhaul.results.page.document.Words;
 import dev.longhaul.results.page.section.RecordInputs;
-import dev.longhaul.results.page.text.CommandText;
 import dev.longhaul.results.page.text.Facts;
 import dev.longhaul.results.page.text.LayoutCards;
 import dev.longhaul.results.page.text.RunNotes;
@@ -16,7 +16,6 @@ import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.ImageRecord;
 import dev.longhaul.results.record.Origin;
 import dev.longhaul.results.record.RunHeader;
-import dev.longhaul.results.record.Shard;
 import dev.longhaul.results.record.SystemRecord;
 import dev.longhaul.results.record.TrialRecord;
 import java.util.LinkedHashMap;
@@ -35,9 +34,11 @@ record EvidenceSide(Candidates candidates, RecordInputs inputs) {
     void write(Section section) {
         Facts facts = candidates.facts();
         RunHeader run = facts.header();
-        Grid tested = Grid.plain("Candidate", "Layout", "Settings", "Trials at these RTTs").styled("tested");
+        String trials = facts.distances().isEmpty() ? "Trials" : "Trials at these RTTs";
+        Grid tested = Grid.plain("Candidate", "Layout", "Settings", trials).styled("tested");
         candidates.all().forEach(product -> tested.row(row(product)));
         section.grid(tested);
+        RunNotes.addDifferences(section, facts);
 
         Map<String, String> identity = new RecordScope(facts, inputs).identity();
         identity.keySet().retainAll(IDENTITY);
@@ -54,12 +55,11 @@ record EvidenceSide(Candidates candidates, RecordInputs inputs) {
                     links + (lossless ? "; no packet loss" : ""));
         }
         identity.values().removeIf(String::isEmpty);
-        section.facts(identity).code(Origin.all(run).stream().map(origin -> CommandText.shown(origin.run().command()))
-                .map(Shard::removeFrom).distinct().collect(Collectors.joining("\n")));
-        section.note(Prose.of("Beside this page, ").link(PageFiles.RECORD, PageFiles.RECORD)
-                .text(" has each objective’s result, the findings and the limits of this evidence, and ")
-                .link(PageFiles.REPORT, PageFiles.REPORT).text(" has the other figures."));
-        section.grid(RecordPage.signatures());
+        section.facts(identity);
+        int warnings = RunNotes.setupWarnings(facts).size();
+        String notes = ", which has " + Words.count(warnings, "note", "notes") + " on the setup";
+        section.note(Prose.of("Details: ").link(PageFiles.RECORD, PageFiles.RECORD).text(" and ")
+                .link(PageFiles.REPORT, PageFiles.REPORT).text((warnings == 0 ? "" : notes) + "."));
     }
 
     private List<Value> row(Product product) {
@@ -87,7 +87,7 @@ record EvidenceSide(Candidates candidates, RecordInputs inputs) {
     }
 
     /** Returns "dc1 to dc2 6 ms" for each pair of sites, with its packet loss if it has any. */
-    static List<String> links(RunHeader run, String topology) {
+    private static List<String> links(RunHeader run, String topology) {
         Map<Set<String>, String> links = new LinkedHashMap<>();
         run.worlds().stream().filter(world -> world.topology().equals(topology))
                 .flatMap(world -> SiteLink.of(run, world).stream()).filter(SiteLink::isRecorded)

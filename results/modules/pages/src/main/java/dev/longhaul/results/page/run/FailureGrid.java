@@ -12,6 +12,7 @@ import dev.longhaul.results.page.text.Facts;
 import dev.longhaul.results.page.text.LinkText;
 import dev.longhaul.results.verdict.JudgedOutage;
 import dev.longhaul.results.verdict.Status;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.LinkedHashSet;
@@ -38,7 +39,8 @@ final class FailureGrid {
         OVER("Over: still down when the trial ended."),
         PROBES_ONLY(Words.sentence(LinkText.PROBES_ONLY) + ": the workload of a site failed until the heal."),
         DETOUR("While a link is cut, the probes try every site and allow forwarding. The workload does not."),
-        NO_PART("– Does not apply: the candidate has no such process, nothing in that site, or no such link.");
+        DCS("DCS: the service that elects the database’s primary."),
+        NO_PART("– The candidate has no such part.");
 
         private final String legend;
 
@@ -60,9 +62,7 @@ final class FailureGrid {
         if (!SummaryTable.showsOutages(facts) || ScenarioFigures.onlySchedules(facts.analysis.figures())) {
             return;
         }
-        section.text(
-                "Each cell has the worst outage after a kill or a partition, and the clients that could not work. "
-                        + "Clients in a failed or isolated site are not counted.");
+        section.text("Worst outage after a kill or partition. Clients in a failed or isolated site are not counted.");
         FailureGrid grids = new FailureGrid(facts);
         for (int from = 0; from < products.size(); from += MOST_CANDIDATES) {
             section.grid(grids.grid(products.subList(from, Math.min(products.size(), from + MOST_CANDIDATES))));
@@ -77,7 +77,13 @@ final class FailureGrid {
         List<Failures> failures = products.stream().map(one -> new Failures(facts, one.cell())).toList();
         Grid grid = new Grid(Grid.line(Value.of("What fails"), products, this::head)).compact()
                 .styled("even failures");
-        rows(failures).forEach(part -> grid.row(Grid.line(label(part), failures, one -> cell(one, part))));
+        for (FailedPart part : rows(failures)) {
+            if (part.kind() != FailedPart.Kind.ROLE) {
+                Value label = Value.of(Words.sentence(Failures.label(part)));
+                grid.row(Grid.line(label, failures, one -> cell(one, List.of(part))));
+            }
+        }
+        addRoles(grid, failures);
         if (failures.stream().anyMatch(one -> !others(one).isEmpty())) {
             grid.row(Grid.line(Value.of("Other"), failures, one -> one.worst(others(one))
                     .map(worst -> cell(one, worst).note(one.name(worst))).orElse(Value.missing("None recorded"))));
@@ -104,25 +110,50 @@ final class FailureGrid {
         return rows.stream().filter(part -> !linksWithoutRow.contains(part.name()) || hit.contains(part)).toList();
     }
 
-    private static Value label(FailedPart part) {
-        String label = Failures.label(part);
-        return part.kind() == FailedPart.Kind.ROLE
-                ? Value.of(label).note("one process")
-                : Value.of(Words.sentence(label));
+    /** Where all candidates have only nodes with a leader, the rows of the leader and a follower say everything. */
+    private void addRoles(Grid grid, List<Failures> failures) {
+        List<FailedPart> processes = failures.stream().flatMap(one -> one.processes().stream()).toList();
+        if (processes.isEmpty()) {
+            return;
+        }
+        Set<String> roles = new LinkedHashSet<>(Stream.of(ProcessRole.values()).map(role -> role.label).toList());
+        failures.forEach(one -> roles.addAll(one.byRole().keySet()));
+        for (String role : roles) {
+            List<FailedPart> members = failures.stream().flatMap(one -> one.partsOf(role).stream()).toList();
+            if (!members.isEmpty()) {
+                if (role.equals(ProcessRole.DCS.label)) {
+                    marks.add(Mark.DCS);
+                }
+                grid.row(Grid.line(Value.of(role).note(names(role, members)), failures,
+                        one -> cell(one, one.partsOf(role))));
+            }
+        }
+    }
+
+    private static String names(String role, List<FailedPart> members) {
+        if (role.equals(ProcessRole.SERVER.label)) {
+            return "";
+        }
+        return members.stream().map(part -> ProcessRole.stem(part.name())).distinct()
+                .filter(name -> !name.equalsIgnoreCase(role)).collect(Collectors.joining(", "));
     }
 
     private static List<JudgedOutage> others(Failures failures) {
         return failures.outages().stream().filter(outage -> failures.parts(outage).isEmpty()).toList();
     }
 
-    private Value cell(Failures failures, FailedPart part) {
+    private Value cell(Failures failures, List<FailedPart> parts) {
         List<JudgedOutage> outages = failures.outages().stream()
-                .filter(outage -> failures.parts(outage).contains(part)).toList();
+                .filter(outage -> !Collections.disjoint(failures.parts(outage), parts)).toList();
         Optional<JudgedOutage> worst = failures.worst(outages);
         if (worst.isEmpty()) {
-            return gap(failures.gap(part));
+            return gap(parts.isEmpty() ? FailedParts.Gap.NO_SUCH_PART : failures.gap(parts.getFirst()));
         }
         Value cell = cell(failures, worst.get());
+        // The processes of a role need not be alike, and only one of them may be the weak point.
+        if (parts.size() > 1 && failures.status(worst.get()) != null) {
+            failures.parts(worst.get()).stream().filter(parts::contains).forEach(part -> cell.note(part.name()));
+        }
         return failures.longerThanUndecided(worst.get(), outages)
                 .map(longer -> cell.note("another trial: " + failures.time(longer))).orElse(cell);
     }

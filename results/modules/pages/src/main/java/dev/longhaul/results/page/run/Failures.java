@@ -19,8 +19,11 @@ import dev.longhaul.results.verdict.JudgedOutage;
 import dev.longhaul.results.verdict.Status;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The outages that the RTO judged in one configuration, in words. */
 final class Failures {
@@ -64,6 +67,34 @@ final class Failures {
 
     List<FailedPart> parts() {
         return parts.all();
+    }
+
+    /** Returns the parts that are processes, other than nodes with a leader. */
+    List<FailedPart> processes() {
+        return Stream.concat(parts().stream(), outages().stream().flatMap(outage -> parts(outage).stream()))
+                .filter(part -> part.kind() == FailedPart.Kind.ROLE).distinct().toList();
+    }
+
+    /** Returns its processes by the label of their role, or by their name if that shows no role. */
+    Map<String, List<FailedPart>> byRole() {
+        Map<String, List<FailedPart>> roles = new LinkedHashMap<>();
+        boolean hasLedNodes = facts.header().services(assessment.cell()).isEmpty()
+                && !assessment.figures().result().leaderless();
+        if (hasLedNodes) {
+            roles.put(ProcessRole.SERVER.label, new ArrayList<>(List.of(FailedPart.LEADER, FailedPart.FOLLOWER)));
+        }
+        List<FailedPart> processes = processes();
+        List<String> names = processes.stream().map(FailedPart::name).toList();
+        for (FailedPart process : processes) {
+            String role = ProcessRole.of(process.name(), names).map(known -> known.label)
+                    .orElse(ProcessRole.stem(process.name()));
+            roles.computeIfAbsent(role, _ -> new ArrayList<>()).add(process);
+        }
+        return roles;
+    }
+
+    List<FailedPart> partsOf(String role) {
+        return byRole().getOrDefault(role, List.of());
     }
 
     FailedParts.Gap gap(FailedPart part) {
@@ -114,7 +145,7 @@ final class Failures {
     String name(JudgedOutage outage) {
         List<FailedPart> hit = parts(outage);
         if (hit.isEmpty()) {
-            return outage.trial().isEmpty() ? "no fault" : Words.kind(outage.kind(), facts.header(), assessment.cell());
+            return outage.trial().isEmpty() ? "no fault" : facts.kind(outage.kind(), assessment.cell());
         }
         return label(hit.getFirst()) + (hit.getFirst().kind() == FailedPart.Kind.LINK ? " cut" : " down");
     }
@@ -133,7 +164,7 @@ final class Failures {
         return String.join(", ", notes);
     }
 
-    /** Returns the sites whose clients could not work, apart from those that the fault isolated. */
+    /** Returns the sites whose clients could not work, if the clients of some healthy site could. */
     String affected(JudgedOutage outage) {
         Optional<Downtime> trial = assessment.figures().disruptions().trials().stream()
                 .filter(one -> one.trial().trial().equals(outage.trial())).findFirst();
@@ -146,14 +177,11 @@ final class Failures {
                 .map(Downtime.Region::client).distinct().toList();
         List<String> spared = facts.world(assessment.cell().world()).orElseThrow().clients().stream().distinct()
                 .filter(site -> !waiting.contains(site)).toList();
-        if (waiting.isEmpty()) {
+        if (waiting.isEmpty() || spared.isEmpty()) {
             return "";
         }
-        if (spared.isEmpty()) {
-            return "all clients";
-        }
-        boolean onlyFailedSite = waiting.size() > 1 && spared.size() == 1
+        boolean onlyFailedSite = spared.size() == 1
                 && parts(outage).contains(new FailedPart(FailedPart.Kind.SITE, spared.getFirst()));
-        return onlyFailedSite ? "all other clients" : "clients in " + String.join(", ", waiting);
+        return onlyFailedSite ? "" : "clients in " + String.join(", ", waiting);
     }
 }

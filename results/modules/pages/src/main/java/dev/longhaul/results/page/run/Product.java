@@ -101,7 +101,7 @@ record Product(Facts facts, Assessment assessment, String name) {
                 : (kind == TrialKind.SCHEDULE
                         ? "during a "
                         : kind.label().matches("[aeiou].*") ? "after an " : "after a ")
-                        + Words.kind(kind, facts.header(), cell());
+                        + facts.kind(kind, cell());
     }
 
     FigureSet figures() {

@@ -56,7 +56,7 @@ final class Reasons {
                 .filter(one -> one.missed() && one.claims().isEmpty() || one.open() && one.limit().chosen()
                         || one.outcome() == CriterionResult.Outcome.UNDECIDED && !one.claims().isEmpty())
                 .forEach(one -> reasons.add(Words.sentence(ObjectiveText.result(one)) + ": "
-                        + ObjectiveText.evidence(product.facts().header(), product.cell(), one) + "."));
+                        + ObjectiveText.evidence(product.facts(), product.cell(), one) + "."));
         Evaluation evaluation = product.assessment().evaluation();
         reasons.addAll(product.status() == Status.UNKNOWN ? 0 : reasons.size(),
                 Stream.of(Criterion.TESTED, Criterion.SERVES).flatMap(one -> evaluation.result(one).stream())

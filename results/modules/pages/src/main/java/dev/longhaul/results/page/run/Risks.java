@@ -11,7 +11,6 @@ import dev.longhaul.results.page.section.VendorQuestions;
 import dev.longhaul.results.page.text.Facts;
 import dev.longhaul.results.page.text.HandoverText;
 import dev.longhaul.results.page.text.LinkText;
-import dev.longhaul.results.page.text.OperatorText;
 import dev.longhaul.results.page.text.ProbeText;
 import dev.longhaul.results.page.text.TimelineText;
 import dev.longhaul.results.record.DisturbanceKind;
@@ -91,7 +90,7 @@ final class Risks {
             return splitBrain(product).stream().toList();
         }
         return Stream
-                .of(splitBrain(product), operator(product), leaderRegion(product), linkCut(product), silences(product),
+                .of(splitBrain(product), leaderRegion(product), linkCut(product), silences(product),
                         loadBalancer(product))
                 .flatMap(Optional::stream).toList();
     }
@@ -103,10 +102,6 @@ final class Risks {
         }
         return Optional.of("Split-brain: an old leader served beside its successor for " + Words.longest(two.served())
                 + ". Ask the vendor how to fence it.");
-    }
-
-    private static Optional<String> operator(Product product) {
-        return new OperatorText(product.figures()).describe(product::after);
     }
 
     private static Optional<String> leaderRegion(Product product) {
@@ -139,7 +134,7 @@ final class Risks {
                 || facts.header().existingCluster(product.cell())) {
             return Optional.empty();
         }
-        String advice = " Count the silences at your sites with the command 'longhaul record'.";
+        String advice = " Count your silences with 'longhaul record'.";
         Optional<Tolerance> found = figures.tolerances().get(DisturbanceKind.SILENCE);
         if (found.isEmpty()) {
             return Optional.of("No trial measured which network silences cause an election." + advice);
@@ -155,8 +150,6 @@ final class Risks {
         if (ProbeText.loadBalancer(facts, List.of(product.cell())).isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(
-                "The clients used no load balancer. Its health checks can lengthen an outage, so keep"
-                        + " their interval short.");
+        return Optional.of("The clients used no load balancer. Its health checks can lengthen outages.");
     }
 }

@@ -91,7 +91,9 @@ public final class SummaryTable {
         boolean ranked = facts.evaluation().assessments().stream().anyMatch(one -> !one.rankedDowntime().isEmpty());
         boolean probesOnly = facts.featured().stream()
                 .anyMatch(one -> LinkText.differsFromWorkload(one.targets().covered()));
-        return "The worst outage covers all tested requests and faults."
+        // The column's heading says as much, so a committee needs this only before an exception.
+        String scope = "The worst outage covers all tested requests and faults.";
+        return (facts.isForCommittee() && !probesOnly ? "" : scope)
                 + (probesOnly ? " While a link is cut, it covers only the probes." : "")
                 + (ranked ? " Typical downtime is the median of a candidate’s slowest kind of failover." : "")
                 + (timed ? " Latency is for the slowest measured pair of client site and leader site." : "");

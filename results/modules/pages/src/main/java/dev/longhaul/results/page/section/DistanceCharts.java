@@ -17,6 +17,7 @@ import dev.longhaul.results.page.chart.DistanceChart.Style;
 import dev.longhaul.results.page.chart.Picture;
 import dev.longhaul.results.page.chart.Table;
 import dev.longhaul.results.page.chart.Theme;
+import dev.longhaul.results.page.document.Grid;
 import dev.longhaul.results.page.document.Html;
 import dev.longhaul.results.page.document.Section;
 import dev.longhaul.results.page.document.Words;
@@ -26,7 +27,9 @@ import dev.longhaul.results.verdict.DistanceRule.Judged;
 import dev.longhaul.results.verdict.DistanceRule.Topic;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -61,7 +64,12 @@ public final class DistanceCharts {
     private record Chart(Topic topic, String title, String axis, String zeros, List<Measure> measures) {}
 
     /** One value of one candidate. */
-    private record Value(Candidate candidate, Measure measure, DistancePoint point, Estimate estimate) {}
+    private record Value(Candidate candidate, Measure measure, DistancePoint point, Estimate estimate) {
+        String text() {
+            return measure.text(estimate) + " at " + DistanceText.rtt(point.rtt())
+                    + (point.simulated() ? " (simulated)" : "");
+        }
+    }
 
     private final List<Candidate> candidates;
     private final List<Mark> marks;
@@ -197,13 +205,19 @@ public final class DistanceCharts {
 
     private void write(Section panel, String id, Chart chart, boolean brief) {
         List<Value> values = values(chart);
-        String breaks = new DistanceText(candidates).of(chart.topic);
+        DistanceText text = new DistanceText(candidates);
+        boolean tabled = brief && text.hasSeveral();
+        String breaks = tabled ? text.observations(chart.topic) : text.of(chart.topic);
         boolean hasRange = values.stream().map(value -> value.point.rtt()).distinct().count() > 2;
         if (values.isEmpty() && !breaks.isEmpty()) {
             panel.heading(id, chart.title).text(breaks);
             return;
         }
         if (!hasRange || !Picture.isWorthDrawing(values.stream().mapToDouble(one -> one.estimate.value()).toArray())) {
+            if (tabled && values.stream().anyMatch(value -> value.estimate.value() != 0)) {
+                panel.heading(id, chart.title).grid(inTable(values)).text(breaks);
+                return;
+            }
             panel.heading(id, chart.title).text((inWords(chart, values) + " " + breaks).strip());
             return;
         }
@@ -219,7 +233,8 @@ public final class DistanceCharts {
         String omitted = chart.topic == Topic.WRITE_LATENCY
                 ? candidates.stream().map(DistanceCharts::omittedLeader).collect(Collectors.joining())
                 : "";
-        panel.text((breaks.isEmpty() ? farthest(chart, values) : breaks) + omitted);
+        // The farthest point may lack the candidates that broke before it.
+        panel.text(((breaks.isEmpty() && !tabled ? farthest(chart, values) : breaks) + omitted).strip());
     }
 
     /** A curve without the slowest placement would make its candidate look faster than the others. */
@@ -275,9 +290,15 @@ public final class DistanceCharts {
         }
         Measure measure = values.getFirst().measure;
         return measure.name + ": " + values.stream().filter(value -> value.measure == measure)
-                .map(value -> value.candidate.name + " " + measure.text(value.estimate) + " at "
-                        + DistanceText.rtt(value.point.rtt()) + (value.point.simulated() ? " (simulated)" : ""))
-                .collect(Collectors.joining("; ")) + ".";
+                .map(value -> value.candidate.name + " " + value.text()).collect(Collectors.joining("; ")) + ".";
+    }
+
+    private static Grid inTable(List<Value> values) {
+        Measure measure = values.getFirst().measure;
+        Map<String, String> rows = new LinkedHashMap<>();
+        values.stream().filter(value -> value.measure == measure)
+                .forEach(value -> rows.merge(value.candidate.name, value.text(), (first, next) -> first + "; " + next));
+        return Grid.ofPairs("Candidate", measure.name, rows);
     }
 
     private DistanceChart drawing(Chart chart, List<Value> values, boolean brief) {

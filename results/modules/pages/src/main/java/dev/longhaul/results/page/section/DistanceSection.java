@@ -44,7 +44,13 @@ public final class DistanceSection {
         DistanceCurve first = candidates.getFirst().curve();
         boolean several = facts.header().topologies().size() > 1;
         String own = several ? facts.world(first.cell().world()).orElseThrow().topology() : "today";
-        section.text(summary(facts)).note(legend(facts, candidates, several ? own : "your topology", several));
+        DistanceText text = new DistanceText(candidates);
+        if (brief && text.hasSeveral()) {
+            section.grid(text.table());
+        } else {
+            section.text(text.summary());
+        }
+        section.note(legend(facts, candidates, several ? own : "your topology", several));
         new DistanceCharts(candidates, List.of(new Mark(first.ownRtt() / 1e6, own))).write(section, ID, brief);
     }
 

@@ -5,6 +5,8 @@ import dev.longhaul.results.figure.WriteStop;
 import dev.longhaul.results.figure.WriteStop.ShortLease;
 import dev.longhaul.results.figure.statistics.Numbers;
 import dev.longhaul.results.figure.statistics.Rate;
+import dev.longhaul.results.page.document.Grid;
+import dev.longhaul.results.page.document.Value;
 import dev.longhaul.results.page.document.Words;
 import dev.longhaul.results.page.section.DistanceCharts.Candidate;
 import dev.longhaul.results.record.FollowerTimer;
@@ -40,6 +42,41 @@ public final class DistanceText {
             return "Each candidate " + reaches.getFirst() + ".";
         }
         return sentence(candidates.stream().map(one -> one.name() + " " + reach(one.curve())).toList());
+    }
+
+    /** Returns the summary as a table, for several candidates. */
+    Grid table() {
+        Grid grid = new Grid(List.of(Value.of("Candidate"), Value.of("Holds up to"), Value.of("First miss"))).compact()
+                .styled("consequences");
+        candidates.forEach(one -> grid.row(List.of(Value.of(one.name()), limit(one.curve()), firstMiss(one.curve()))));
+        return grid;
+    }
+
+    boolean hasSeveral() {
+        return candidates.size() > 1;
+    }
+
+    private static Value limit(DistanceCurve curve) {
+        Reach reach = curve.reach();
+        if (reach.holds().isEmpty()) {
+            return Value.missing(reach.broken().isPresent() ? "–" : "No result");
+        }
+        long holds = reach.holds().getAsLong();
+        boolean longest = curve.points().getLast().point().rtt() == holds;
+        return Value.of(rtt(holds) + (reach.holdsInTrials() ? "" : SIMULATED))
+                .note(longest ? "the longest tested" : "");
+    }
+
+    private static Value firstMiss(DistanceCurve curve) {
+        Reach reach = curve.reach();
+        if (reach.broken().isEmpty()) {
+            return Value
+                    .missing(reach.open().map(open -> "None found, but it " + undecided(open)).orElse("None found"));
+        }
+        Judged broken = reach.broken().get();
+        DistancePoint point = broken.point();
+        String where = point.rtt() == curve.ownRtt() ? "at your own RTTs" + source(point) : at(point);
+        return Value.of(Words.sentence(miss(broken.missed().getFirst())) + " " + where);
     }
 
     private static String reach(DistanceCurve curve) {
@@ -113,7 +150,12 @@ public final class DistanceText {
 
     /** Returns the sentences about one chart; empty if it has no objective that breaks or holds, and no elections. */
     String of(Topic topic) {
-        List<String> sentences = new ArrayList<>(List.of(objectives(topic)));
+        return (objectives(topic) + " " + observations(topic)).strip();
+    }
+
+    /** Returns what {@link #table()} does not say about one chart. */
+    String observations(Topic topic) {
+        List<String> sentences = new ArrayList<>();
         if (topic == Topic.ELECTIONS) {
             sentences.add(elections());
         } else if (topic == Topic.FAILOVER) {

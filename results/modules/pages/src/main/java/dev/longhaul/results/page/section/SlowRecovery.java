@@ -6,6 +6,7 @@ import dev.longhaul.results.figure.statistics.Sample;
 import dev.longhaul.results.page.document.Words;
 import dev.longhaul.results.page.text.Facts;
 import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.TrialKind;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -32,11 +33,16 @@ public record SlowRecovery(Facts facts, Cell cell, RecoveryTimes fault, Sample t
                 + RecoveryText.configuration(facts, slow.cell) + " needed " + slow.text()).orElse("");
     }
 
+    /** All pages share the title that has this, and the decision page does not speak of role faults. */
+    private String kind() {
+        return fault.kind() == TrialKind.ROLE_FAULT
+                ? "fault"
+                : Words.kind(fault.kind(), facts.header().leaderless(cell));
+    }
+
     /** Returns "up to 31 s after a 30 s partition was healed", or "over 90 s ..." if a trial ended first. */
     public String text() {
-        String name = fault.fixedLength()
-                ? RecoveryText.partition(fault.length())
-                : Words.kind(fault.kind(), facts.header().leaderless(cell));
+        String name = fault.fixedLength() ? RecoveryText.partition(fault.length()) : kind();
         return RecoveryText.marked((times.n() > 1 && times.censoredCount() == 0 ? "up to " : "") + Words.longest(times)
                 + " after a " + name + " was healed", facts.header());
     }

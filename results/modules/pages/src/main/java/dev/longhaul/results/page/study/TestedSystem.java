@@ -6,6 +6,7 @@ import dev.longhaul.results.figure.statistics.Numbers;
 import dev.longhaul.results.page.document.Setting;
 import dev.longhaul.results.page.document.Words;
 import dev.longhaul.results.page.text.Facts;
+import dev.longhaul.results.page.text.VendorLimit;
 import dev.longhaul.results.record.Cell;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,5 +1,6 @@
 package dev.longhaul.results.page.text;
 
+import dev.longhaul.results.figure.run.CellResult;
 import dev.longhaul.results.figure.run.LinkCut;
 import dev.longhaul.results.page.document.Words;
 import dev.longhaul.results.record.Routing;
@@ -17,8 +18,13 @@ public final class ClientText {
 
     /** Returns one sentence, or nothing if no product has recorded its clients. */
     public static String sentence(Facts facts) {
+        return sentence(facts, facts.featured());
+    }
+
+    /** Returns the same for only some products. */
+    public static String sentence(Facts facts, List<CellResult> products) {
         Map<String, List<String>> namesByHabit = new LinkedHashMap<>();
-        for (var product : facts.featured()) {
+        for (CellResult product : products) {
             Optional<SystemRecord> system = facts.header().system(product.cell());
             if (system.flatMap(SystemRecord::routing).isEmpty()) {
                 continue;

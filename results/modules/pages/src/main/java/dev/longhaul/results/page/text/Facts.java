@@ -16,6 +16,7 @@ import dev.longhaul.results.record.EarlierVariant;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.SystemTrait;
 import dev.longhaul.results.record.TrialKind;
+import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.verdict.DistanceCurve;
 import dev.longhaul.results.verdict.DistanceCurves;
 import dev.longhaul.results.verdict.Evaluation;
@@ -47,6 +48,7 @@ public final class Facts {
     private Set<Cell> ownState;
     private Facts shared;
     private List<DistanceCurve> distances;
+    private boolean forCommittee;
 
     public Facts(Analysis analysis) {
         this.analysis = analysis;
@@ -77,6 +79,32 @@ public final class Facts {
             shared.shared = shared;
         }
         return shared;
+    }
+
+    /** Returns the shared facts for readers who open no raw file and run nothing. Texts name no trial or property. */
+    public Facts forCommittee() {
+        Facts source = shared();
+        Facts copy = new Facts(source.analysis);
+        copy.shared = copy;
+        copy.evaluation = source.evaluation();
+        copy.distances = source.distances();
+        copy.requestRates.putAll(source.requestRates);
+        copy.forCommittee = true;
+        return copy;
+    }
+
+    public boolean isForCommittee() {
+        return forCommittee;
+    }
+
+    /** Returns the name of a kind of trial in one configuration. */
+    public String kind(TrialKind kind, Cell cell) {
+        return forCommittee && kind == TrialKind.ROLE_FAULT ? "fault" : Words.kind(kind, header(), cell);
+    }
+
+    /** Returns "trial t4, leader kill", or only "leader kill" for a committee. */
+    public String trial(TrialRecord trial) {
+        return (forCommittee ? "" : "trial " + trial.trial() + ", ") + kind(trial.kind(), trial.cell());
     }
 
     public RunHeader header() {

@@ -15,6 +15,11 @@ public final class ImitatedTimers {
 
     /** Returns the notice for the first screen; empty if none of the runs imitated a product. */
     public static Optional<String> notice(RunHeader... runs) {
+        return meaning(runs).map(text -> text + " To test a product itself, use -Dcluster=containers.");
+    }
+
+    /** Returns the notice without its advice. */
+    static Optional<String> meaning(RunHeader... runs) {
         List<String> products = Stream.of(runs).flatMap(run -> run.imitatedProducts().values().stream())
                 .distinct().toList();
         if (products.isEmpty()) {
@@ -22,8 +27,7 @@ public final class ImitatedTimers {
         }
         return Optional.of("The simulation runs Longhaul's built-in Raft node with the election timers of "
                 + Words.list(products) + ". The simulated figures and safety results describe the built-in node, and"
-                + " are not measurements of " + (products.size() == 1 ? products.get(0) : "those products")
-                + ". To test a product itself, use -Dcluster=containers.");
+                + " are not measurements of " + (products.size() == 1 ? products.get(0) : "those products") + ".");
     }
 
     /** Returns one line for each imitated configuration, with the product's own setting. */

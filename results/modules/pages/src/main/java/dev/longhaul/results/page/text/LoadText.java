@@ -55,7 +55,9 @@ public record LoadText(Facts facts, Cell cell) {
 
     private Optional<String> growth() {
         return TestedLoad.queueGrew(facts.analysis.run(), cell).stream()
-                .map(trial -> Words.kind(trial.kind(), facts.header(), cell) + ", trial " + trial.trial()).findFirst()
+                .map(trial -> facts.kind(trial.kind(), cell)
+                        + (facts.isForCommittee() ? "" : ", trial " + trial.trial()))
+                .findFirst()
                 .map(trial -> "The waits kept growing for as long as a fault lasted (" + trial + ").");
     }
 

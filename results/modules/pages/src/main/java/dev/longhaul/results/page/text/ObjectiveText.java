@@ -12,6 +12,7 @@ import dev.longhaul.results.page.document.Words;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.SystemTrait;
+import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.verdict.Applicability;
 import dev.longhaul.results.verdict.Confidence.Claim;
 import dev.longhaul.results.verdict.Criterion;
@@ -28,6 +29,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -102,6 +104,16 @@ public final class ObjectiveText {
 
     /** Returns the evidence for an objective's result, as a clause. */
     public static String evidence(RunHeader run, Cell cell, CriterionResult result) {
+        return evidence(run, cell, result, kind -> Words.kind(kind, run, cell));
+    }
+
+    /** Returns the same in the words for the readers of these facts. */
+    public static String evidence(Facts facts, Cell cell, CriterionResult result) {
+        return evidence(facts.header(), cell, result, kind -> facts.kind(kind, cell));
+    }
+
+    private static String evidence(RunHeader run, Cell cell, CriterionResult result,
+            Function<TrialKind, String> faults) {
         if (result.outcome() == Outcome.NOT_MEASURED || result.outcome() == Outcome.NOT_APPLICABLE) {
             return result.obstacle().isEmpty() ? "no valid trial measured it" : result.obstacle();
         }
@@ -123,7 +135,7 @@ public final class ObjectiveText {
         List<Claim> deciding = result.claims().stream()
                 .filter(claim -> result.met() ? claim.trials() > 0 : claim.outcome() == result.outcome()).toList();
         return (deciding.isEmpty() ? result.claims().stream().filter(claim -> claim.trials() == 0) : deciding.stream())
-                .map(claim -> evidence(claim, Words.kind(claim.kinds().get(0), run, cell)))
+                .map(claim -> evidence(claim, faults.apply(claim.kinds().get(0))))
                 .collect(Collectors.joining("; "));
     }
 

@@ -56,8 +56,8 @@ public record OutageText(Facts facts, Cell cell) {
         Wait length = found.length;
         TrialRecord trial = found.downtime.trial();
         return "Longest outage: " + ProbeText.requests(found.outage.kind()) + " from " + found.outage.client()
-                + " failed for " + Words.longest(length.upperBound()) + ProbeText.reason(found.outage) + " in trial "
-                + trial.trial() + ", " + Words.kind(trial.kind(), facts.header(), cell) + "."
+                + " failed for " + Words.longest(length.upperBound()) + ProbeText.reason(found.outage)
+                + (facts.isForCommittee() ? " (" + facts.trial(trial) + ")." : " in " + facts.trial(trial) + ".")
                 + (length.over() ? " " + bounds(found) : "") + others(found);
     }
 
@@ -146,7 +146,7 @@ public record OutageText(Facts facts, Cell cell) {
 
     private Optional<String> refusedLogin() {
         return refusal().map(login -> "Logins were not measured"
-                + (login.trial().isEmpty() ? "" : " from trial " + login.trial() + " on")
+                + (login.trial().isEmpty() || facts.isForCommittee() ? "" : " from trial " + login.trial() + " on")
                 + ", because the server refused the credential (" + login.reason() + "). Longhaul stopped its login"
                 + " probes to avoid a lockout. Use a credential with unlimited uses, or set 'loginProbes: no'.");
     }

@@ -11,6 +11,7 @@ import dev.longhaul.results.page.document.Words;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.EarlierVariant;
 import dev.longhaul.results.record.EngineFacts;
+import dev.longhaul.results.record.HarnessFailure;
 import dev.longhaul.results.record.MergedParts;
 import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.record.RunHeader;
@@ -18,6 +19,7 @@ import dev.longhaul.results.record.Shard;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -93,16 +95,20 @@ public final class RunNotes {
     /** Adds the other banners, with only the given warnings about single configurations. */
     public static void addDoubts(Section top, Facts facts, List<String> ofConfigurations) {
         UnfinishedRun.status(facts.header()).ifPresent(note -> top.error(Prose.of(note)));
-        UnfinishedRun.trials(facts.analysis.run()).forEach(note -> top.warning(Prose.of(note)));
+        if (!facts.isForCommittee()) {
+            UnfinishedRun.trials(facts.analysis.run()).forEach(note -> top.warning(Prose.of(note)));
+        }
         MergedParts.missing(facts.header()).ifPresent(note -> top.error(Prose.of(note)));
         Shard.of(facts.header()).ifPresent(shard -> top.warning(Prose.of("This run is shard " + shard
                 + " of a larger plan. Combine the shards with ").code("longhaul merge").text(".")));
-        ImitatedTimers.addTo(top, facts.header());
-        LinkNotes.warning(facts.header()).ifPresent(note -> top.warning(Prose.of(note)));
-        addEarlierSettings(top, facts.header());
-        addInputWarnings(top, facts);
+        addStandIns(top, facts);
+        addEarlierSettings(top, facts);
+        if (!facts.isForCommittee()) {
+            addDifferences(top, facts);
+            addSetupWarnings(top, setupWarnings(facts));
+        }
         SystemNotes.of(facts, RunEvent.Note.Kind.WARNING).forEach(note -> top.warning(Prose.of(note)));
-        HarnessNotes.details(facts.header()).forEach(note -> top.warning(Prose.of(note)));
+        addHarnessFailures(top, facts);
         if (!UnfinishedRun.hasFinishedTrial(facts) && HarnessNotes.title(facts.header()).isEmpty()) {
             facts.header().cells().stream()
                     .flatMap(cell -> cell.leftOut().stream().filter(left -> cell.trials().containsKey(left.kind())))
@@ -110,11 +116,13 @@ public final class RunNotes {
                     .forEach(why -> top.warning(Prose.of("Longhaul skipped trials: " + why + ".")));
         }
         ofConfigurations.forEach(note -> top.warning(Prose.of(note)));
+        addHostLoad(top, facts);
+    }
+
+    private static void addHostLoad(Section top, Facts facts) {
         MachineLoad host = facts.analysis.figures().machine();
         if (host.busy()) {
-            top.warning(new Prose().strong("The host was busy.").text(" ").add(symptoms(host))
-                    .text(" The affected figures are excluded. Repeat the run on an idle host, or simulate it with ")
-                    .code("-Dcluster=simulated").text("."));
+            top.warning(busyHost(facts, host));
         }
         long starved = new RunTotals(facts.analysis.figures()).starvedTrials();
         if (starved > 0 && !host.busy()) {
@@ -141,14 +149,54 @@ public final class RunNotes {
         }
     }
 
-    private static void addInputWarnings(Section top, Facts facts) {
-        Map<Boolean, List<String>> notes = SystemNotes.notes(facts, RunEvent.Note.Kind.INPUT).map(RunEvent.Note::text)
-                .distinct().collect(Collectors.partitioningBy(text -> text.startsWith(RunEvent.Note.DIFFERENCE)));
-        if (!notes.get(true).isEmpty()) {
-            top.warning(new Prose().strong(RunEvent.Note.DIFFERENCE.strip())).list(notes.get(true).stream()
-                    .map(text -> Prose.of(text.substring(RunEvent.Note.DIFFERENCE.length()))).toList());
+    private static Prose busyHost(Facts facts, MachineLoad host) {
+        Prose text = new Prose().strong("The host was busy.").text(" ").add(symptoms(host));
+        String advice = " The affected figures are excluded. Repeat the run on an idle host";
+        return facts.isForCommittee()
+                ? text.text(advice + ".")
+                : text.text(advice + ", or simulate it with ").code("-Dcluster=simulated").text(".");
+    }
+
+    /** Warns of what ran in place of a product, or of packet links. */
+    private static void addStandIns(Section top, Facts facts) {
+        RunHeader run = facts.header();
+        if (!facts.isForCommittee()) {
+            ImitatedTimers.addTo(top, run);
+            LinkNotes.warning(run).ifPresent(note -> top.warning(Prose.of(note)));
+            return;
         }
-        List<String> warnings = notes.get(false);
+        ImitatedTimers.meaning(run).ifPresent(note -> top.warning(Prose.of(note)));
+        if (LinkNotes.warning(run).isPresent()) {
+            top.warning(Prose.of("This run’s links were TCP proxies. " + LinkNotes.PROXY_EFFECTS));
+        }
+    }
+
+    /** A failure that a retry overcame changes no decision. */
+    private static void addHarnessFailures(Section top, Facts facts) {
+        List<HarnessFailure> shown = new ArrayList<>(facts.header().harnessFailures());
+        if (facts.isForCommittee()) {
+            shown.removeIf(HarnessFailure::retried);
+        }
+        HarnessNotes.details(facts.header().withHarnessFailures(shown)).forEach(note -> top.warning(Prose.of(note)));
+    }
+
+    /** Returns the warnings about the setup, other than the differences from a user's configuration file. */
+    public static List<String> setupWarnings(Facts facts) {
+        return SystemNotes.notes(facts, RunEvent.Note.Kind.INPUT).map(RunEvent.Note::text).distinct()
+                .filter(text -> !text.startsWith(RunEvent.Note.DIFFERENCE)).toList();
+    }
+
+    /** Lists how the test differs from a user's configuration file. */
+    public static void addDifferences(Section section, Facts facts) {
+        List<Prose> differences = SystemNotes.notes(facts, RunEvent.Note.Kind.INPUT).map(RunEvent.Note::text).distinct()
+                .filter(text -> text.startsWith(RunEvent.Note.DIFFERENCE))
+                .map(text -> Prose.of(text.substring(RunEvent.Note.DIFFERENCE.length()))).toList();
+        if (!differences.isEmpty()) {
+            section.warning(new Prose().strong(RunEvent.Note.DIFFERENCE.strip())).list(differences);
+        }
+    }
+
+    private static void addSetupWarnings(Section top, List<String> warnings) {
         if (warnings.size() == 1) {
             top.warning(new Prose().strong("Warning:").text(" " + warnings.get(0)));
         } else if (!warnings.isEmpty()) {
@@ -157,13 +205,20 @@ public final class RunNotes {
         }
     }
 
-    private static void addEarlierSettings(Section top, RunHeader run) {
+    private static void addEarlierSettings(Section top, Facts facts) {
+        RunHeader run = facts.header();
         Map<Boolean, List<Cell>> former = run.cells().stream().map(RunHeader.PlannedCell::cell)
                 .collect(Collectors.partitioningBy(cell -> EarlierVariant.isFormerCandidate(cell.system())));
         former.get(true).stream().map(new ChoiceNames(run)::of).distinct()
                 .reduce((first, second) -> first + "; " + second)
                 .ifPresent(names -> top.warning(new Prose().strong("The study has changed since these ran:")
                         .text(" " + names + ". They are shown separately, and are not recommended.")));
+        if (facts.isForCommittee()) {
+            if (former.get(false).stream().anyMatch(cell -> !cell.earlierSettings().isEmpty())) {
+                top.warning(Prose.of("Earlier trials had other settings, so they are shown separately."));
+            }
+            return;
+        }
         former.get(false).stream().map(Cell::earlierSettings).filter(text -> !text.isEmpty()).distinct()
                 .reduce((first, second) -> first + "; " + second)
                 .ifPresent(settings -> top.warning(new Prose().strong("Earlier trials had other settings:").text(" "

@@ -107,10 +107,6 @@ public record TimelineText(Facts facts, Cell cell) {
         return facts.figures(cell).disruptions();
     }
 
-    private String where(TrialRecord trial) {
-        return "trial " + trial.trial() + ", " + Words.kind(trial.kind(), facts.header(), cell);
-    }
-
     private static String what(Outage outage) {
         String requests = outage.kind() == Probe.Kind.OLD_READ
                 ? "read outage of old secrets"
@@ -135,7 +131,7 @@ public record TimelineText(Facts facts, Cell cell) {
                 .filter(outage -> outage.length().least() >= NOTABLE_OUTAGE).toList();
         return late.stream().findFirst().map(worst -> what(worst) + " began "
                 + Numbers.duration(Math.max(0, worst.span().from() - worst.cause().t())) + " after the heal"
-                + seen().trial(worst.cause()).map(trial -> " (" + where(trial) + ")").orElse("") + ". "
+                + seen().trial(worst.cause()).map(trial -> " (" + facts.trial(trial) + ")").orElse("") + ". "
                 + Words.count(late.stream().map(one -> one.cause().trial()).distinct().count(), "trial", "trials")
                 + " had an outage after a heal.");
     }
@@ -146,19 +142,20 @@ public record TimelineText(Facts facts, Cell cell) {
                 .map(worst -> "A " + (worst.disturbance().nature().cuts() ? "silence" : "disturbance") + " of "
                         + Numbers.duration(worst.disturbed().length()) + " caused an outage of "
                         + bounds(worst.outage().length())
-                        + " (trial " + worst.trial().trial() + ", tolerance search).");
+                        + (facts.isForCommittee() ? "." : " (trial " + worst.trial().trial() + ", tolerance search)."));
     }
 
     /** Names the longest outage in some trials that do not measure downtime, if it may have missed the RTO. */
     public Optional<String> incidental(Predicate<TrialKind> kinds) {
         return seen().incidental().stream().filter(one -> kinds.test(one.trial().kind())).findFirst()
                 .filter(worst -> worst.length().most() > rto()).map(worst -> "Clients had an outage of "
-                        + bounds(worst.length()) + " (" + where(worst.trial()) + ").");
+                        + bounds(worst.length()) + " (" + facts.trial(worst.trial()) + ").");
     }
 
     public Optional<String> unrecovered() {
         return seen().unrecovered().stream().findFirst()
-                .map(trial -> "The cluster did not recover (" + where(trial) + "): " + trial.problem() + ".");
+                .map(trial -> "The cluster did not recover (" + facts.trial(trial) + ")"
+                        + (facts.isForCommittee() ? "." : ": " + trial.problem() + "."));
     }
 
     public Optional<String> exit() {
@@ -201,13 +198,13 @@ public record TimelineText(Facts facts, Cell cell) {
                 .max(Comparator.comparingLong(one -> wait.apply(one).most()))
                 .map(worst -> (worst.trial().cause().finished() ? "A discarded" : "An unfinished")
                         + " trial had a downtime of " + bounds(wait.apply(worst)) + " ("
-                        + where(worst.trial()) + "). It still counts toward the RTO and the ranking.");
+                        + facts.trial(worst.trial()) + "). It still counts toward the RTO and the ranking.");
     }
 
     public Optional<String> degraded() {
         return slowest()
                 .map(slow -> "Latency stayed degraded for " + Words.longest(slow.length()) + " " + cause(slow.cause())
-                        + seen().trial(slow.cause()).map(trial -> " (" + where(trial) + ")").orElse("") + ": "
+                        + seen().trial(slow.cause()).map(trial -> " (" + facts.trial(trial) + ")").orElse("") + ": "
                         + (slow.writes() ? "writes" : "reads") + " from " + slow.client() + " took "
                         + Numbers.duration(slow.latency()) + " (median). " + leaderMove().orElse("")
                         + "This does not count as downtime.");

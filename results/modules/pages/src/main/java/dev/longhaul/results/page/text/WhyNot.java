@@ -22,8 +22,9 @@ import java.util.stream.Stream;
  * table, without a period.
  *
  * @param price sentences; empty without a cure
+ * @param explained whether any cause is known
  */
-public record WhyNot(String fault, String cause, String cure, String price) {
+public record WhyNot(String fault, String cause, String cure, String price, boolean explained) {
     /** Returns nothing unless an outage missed the RTO, or lasted until the heal. */
     public static Optional<WhyNot> of(Facts facts, Cell cell) {
         Run run = facts.analysis.run();
@@ -36,9 +37,10 @@ public record WhyNot(String fault, String cause, String cure, String price) {
         Explanation why = candidate.explain(worst);
         Cure cure = CureFinder.of(run, candidate, List.of(why));
         String fault = faults.ofTrial(worst.trial()).map(FaultResult::fault).map(MissText::fault)
-                .orElseGet(() -> Words.kind(worst.kind(), run.header(), cell));
-        return Optional.of(new WhyNot(Words.sentence(fault) + ": down for " + Words.longest(worst.time()),
-                causes(why), CureText.brief(cure), CureText.price(cure)));
+                .orElseGet(() -> facts.kind(worst.kind(), cell));
+        String down = new TimelineText(facts, cell).partial(worst.time()).isPresent() ? "partly down" : "down";
+        return Optional.of(new WhyNot(Words.sentence(fault) + ": " + down + " for " + Words.longest(worst.time()),
+                causes(why), CureText.brief(cure), CureText.price(cure), !why.causes().isEmpty()));
     }
 
     private static String causes(Explanation outage) {
