@@ -90,6 +90,14 @@ class CureFinderTest {
     }
 
     @Test
+    void shorterTimeoutsAreNoCureForASlowPromotionOrEndlessElections() {
+        assertEquals("None known", brief(MULTIPLIERS, 12, phase(ELECTION, "", 2),
+                new Phase(ELECTION, Phase.Stage.PROMOTION, 13 * SECOND, false, "dc1", "")));
+        assertEquals("None known",
+                brief(List.of(), 12, new Phase(ELECTION, Phase.Stage.VOTE, 20 * SECOND, true, "dc1", "")));
+    }
+
+    @Test
     void anUnknownCauseGetsNoCure() {
         assertEquals(Cure.UNKNOWN,
                 find(MULTIPLIERS, PROJECT, 20, List.of(phase(UNKNOWN, "", 16), phase(ELECTION, "", 15))));

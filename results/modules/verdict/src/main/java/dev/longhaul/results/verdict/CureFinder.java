@@ -27,7 +27,7 @@ public record CureFinder(List<SettingCure> known, LayoutCures layout, long rto, 
     /** A phase that outlasts a setting's limit by more than this factor has another reason. */
     private static final double EXPLAINED = 1.5;
 
-    /** All phases with one cause in one layer. */
+    /** All phases with one cause in one layer that the same change would shorten. */
     private record Part(Phase phase, long seen, long length) {
         static Part of(Phase phase) {
             return new Part(phase, phase.nanos(), phase.untilHeal() ? ENDLESS : phase.nanos());
@@ -85,13 +85,18 @@ public record CureFinder(List<SettingCure> known, LayoutCures layout, long rto, 
     private static List<Part> parts(List<Phase> phases) {
         Map<List<Object>, Part> parts = new LinkedHashMap<>();
         for (Phase phase : phases) {
-            parts.merge(List.of(phase.cause(), phase.process()), Part.of(phase), Part::plus);
+            parts.merge(List.of(phase.cause(), phase.process(), isBeyondTimeouts(phase)), Part.of(phase), Part::plus);
             // An outage that ends before the heal has nothing to recover from after it.
             if (phase.untilHeal()) {
                 break;
             }
         }
         return parts.values().stream().sorted(Comparator.comparingLong(Part::length).reversed()).toList();
+    }
+
+    /** Shorter timeouts neither speed up a promotion, nor end elections that keep failing. */
+    private static boolean isBeyondTimeouts(Phase phase) {
+        return phase.stage() == Phase.Stage.PROMOTION || phase.stage() == Phase.Stage.VOTE && phase.untilHeal();
     }
 
     private Cure shorten(List<Part> parts) {
@@ -143,6 +148,11 @@ public record CureFinder(List<SettingCure> known, LayoutCures layout, long rto, 
 
     private Shortened bySettings(Part part, long room) {
         Phase phase = part.phase();
+        // When a link is cut, a descriptor's clients find the detour by themselves, without a health check.
+        boolean isDetour = phase.cause() == OutageCause.STALE_ROUTE && layout.cutsLink() && !layout.layers().isEmpty();
+        if (isBeyondTimeouts(phase) || isDetour) {
+            return new Shortened(List.of(), part.length());
+        }
         // A descriptor that names cures has named all: any other wait is fixed in the product.
         if (known.isEmpty()) {
             return new Shortened(List.of(new Cure.General(phase)), 0);

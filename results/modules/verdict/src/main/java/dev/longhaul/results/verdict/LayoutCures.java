@@ -64,6 +64,10 @@ public record LayoutCures(List<Layer> layers, List<String> available, Optional<T
         return new LayoutCures(layers, Stream.concat(inUse.stream(), ofStudy.stream()).distinct().toList(), fault);
     }
 
+    boolean cutsLink() {
+        return fault.filter(one -> one.target() == TestedFault.Target.LINK).isPresent();
+    }
+
     /** Returns the changes that leave each layer a quorum, or else an instance. */
     List<Change> quorum(Phase phase) {
         Optional<String> lost = fault.filter(one -> one.target() == TestedFault.Target.SITE)
@@ -97,8 +101,7 @@ public record LayoutCures(List<Layer> layers, List<String> available, Optional<T
 
     /** Returns the change that gives the clients at one end of a cut link a path to the leader at the other. */
     Change path(Phase phase) {
-        List<String> ends = fault.filter(one -> one.target() == TestedFault.Target.LINK).map(TestedFault::names)
-                .orElse(List.of());
+        List<String> ends = cutsLink() ? fault.orElseThrow().names() : List.of();
         Optional<String> third = available.stream().filter(site -> !ends.contains(site)).findFirst();
         if (layers.isEmpty() || third.isEmpty() || !ends.containsAll(layers.getFirst().sites())) {
             return new Cure.General(phase);

@@ -14,6 +14,7 @@ import dev.longhaul.results.figure.statistics.Sample;
 import dev.longhaul.results.figure.trial.ClientView;
 import dev.longhaul.results.figure.trial.TrialResult;
 import dev.longhaul.results.page.document.Words;
+import dev.longhaul.results.page.text.CureText;
 import dev.longhaul.results.page.text.DeadPod;
 import dev.longhaul.results.page.text.Facts;
 import dev.longhaul.results.page.text.ObjectiveText;
@@ -21,6 +22,7 @@ import dev.longhaul.results.page.text.OperatorText;
 import dev.longhaul.results.page.text.OutageText;
 import dev.longhaul.results.page.text.ServiceText;
 import dev.longhaul.results.page.text.SplitBrainText;
+import dev.longhaul.results.page.text.StudyLines;
 import dev.longhaul.results.page.text.TimelineText;
 import dev.longhaul.results.page.text.VerdictWords;
 import dev.longhaul.results.record.TrialCause;
@@ -76,6 +78,7 @@ final class Checks {
         checks.figures.result().splitBrain().forEach(checks::staleLeader);
         subject.facts().figures(subject.cell()).recoveries().forEach(checks::slowRecovery);
         Failovers.FAULTS.forEach(checks::manualSteps);
+        checks.advisedTimeouts();
         return checks.all;
     }
 
@@ -99,6 +102,16 @@ final class Checks {
         } else if (!failed && assessment.status() != Status.UNKNOWN) {
             all.add(Check.of("verdict", valid));
         }
+    }
+
+    private void advisedTimeouts() {
+        Map<String, String> advised = subject.facts().header().cures(subject.cell()).advised();
+        Check check = Check.of("advised-timeouts", trials.values().stream().filter(TrialRecord::valid).count());
+        all.add(advised.isEmpty()
+                ? check
+                : check.found("Other timeouts suit these sites", CureText.advice(advised),
+                        "Test the candidate with “settings: " + StudyLines.mapping(advised, StudyLines::scalar)
+                                + "”. “longhaul advise” gives the reason and the price."));
     }
 
     /** An outage for which the scenario proposes a remedy. A missed RTO reports the same outage. */
