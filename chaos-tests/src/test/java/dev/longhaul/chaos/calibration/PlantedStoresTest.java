@@ -257,8 +257,9 @@ class PlantedStoresTest {
     void aLongerOutageWithAnotherCauseDoesNotChangeTheRemedyForASlowFailover() throws IOException {
         report(kills(Program.of(down(Anchor.FAULT, 0, 0, 12), down(Anchor.START, 1, 3, 20)), 1, 10));
 
-        assertThat(folder.resolve("findings.json")).content().contains("Shorten the failure detection timeout")
-                .containsOnlyOnce("The longest outage did not begin at a fault");
+        assertThat(folder.resolve("findings.json")).content()
+                .containsOnlyOnce("The longest outage did not begin at a fault")
+                .containsSubsequence("/rto-kill", "/rto-quiet", "The longest outage did not begin at a fault");
     }
 
     @Test
