@@ -3,6 +3,7 @@ package dev.longhaul.chaos.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longhaul.results.record.RunReader;
+import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -54,6 +55,22 @@ class TestRecordCommandTest {
         assertThat(Files.readString(second.resolve("record.html"))).isEqualTo(page);
         assertThat(execute("report", second.toString(), "--author", "Bo")).isEmpty();
         assertThat(Files.readString(second.resolve("record.html"))).contains("<dd>Bo</dd>", "[Unchanged] RTO missed");
+    }
+
+    @Test
+    void theMissedFaultRunsFirstAndIsShownBeforeAndAfter() throws IOException {
+        String options = "run -Dcluster=simulated -Dregions=single-zone -Dsimulation=off -Dsuites=TimeToLeader"
+                + " -Dtrials=3 -Dseed=1 -Dobjective.rto=2s --verbose";
+        Console.run(folder, 0, options + " -Dfaults=partition -Dtimeouts=4000-5000 --runs=@/first");
+        Path first = folder.resolve("first").toFile().listFiles(File::isDirectory)[0].toPath();
+
+        String console = Console.run(folder, 0,
+                options + " -Dfaults=kill,partition -Dtimeouts=300-600 --runs=@/second -Dbaseline=" + first);
+
+        assertThat(console).containsSubsequence("t1 single-zone 300-600 leader partition", "(retest; before: ",
+                "t2 single-zone 300-600 leader partition", "t3 single-zone 300-600 leader partition",
+                "t4 single-zone 300-600 leader kill");
+        assertThat(console).containsPattern("Partition of the leader [3-5][.0-9]* s \\d+ ms Fixed \\(3 trials\\)");
     }
 
     @Test

@@ -12,7 +12,9 @@ import dev.longhaul.results.page.section.FindingList;
 import dev.longhaul.results.page.section.FindingList.Baseline;
 import dev.longhaul.results.page.section.RecordInputs;
 import dev.longhaul.results.page.text.Facts;
+import dev.longhaul.results.page.text.ResumeCommand;
 import dev.longhaul.results.record.Operation.Outcome;
+import dev.longhaul.results.record.RunReader;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.verdict.FaultResult;
 import dev.longhaul.results.verdict.Goals;
@@ -21,10 +23,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class BeforeAfterTest {
+    private static final Path STUDY = Path.of("src/test/resources/stored-runs/study");
     private static final int FIRST_SITE = 0;
     private static final int SECOND_SITE = 1;
 
@@ -86,7 +90,7 @@ class BeforeAfterTest {
 
     @Test
     void theRunDirectoryKeepsTheMissedFaults(@TempDir Path folder) throws IOException {
-        Baseline stored = Baseline.read(Path.of("src/test/resources/stored-runs/study"));
+        Baseline stored = Baseline.read(STUDY);
         RecordInputs.NONE.with(Optional.empty(), Optional.of(stored)).write(folder);
 
         Baseline read = RecordInputs.read(folder).baseline().orElseThrow();
@@ -94,6 +98,24 @@ class BeforeAfterTest {
         assertEquals(stored, read);
         assertEquals(List.of(TestedFault.ofLink(List.of("us-east-1", "eu-west-1"))),
                 read.candidates().stream().flatMap(one -> one.missed().stream()).map(FaultResult::fault).toList());
+    }
+
+    @Test
+    void theRetestOfARetestNamesOnlyItsOwnDirectory(@TempDir Path folder) throws IOException {
+        Path copy = Files.createDirectory(folder.resolve("it's here"));
+        try (Stream<Path> files = Files.list(STUDY)) {
+            for (Path file : files.toList()) {
+                Files.copy(file, copy.resolve(file.getFileName()));
+            }
+        }
+        Files.writeString(copy.resolve("run.json"),
+                Files.readString(copy.resolve("run.json")).replace(" -Dseed=",
+                        " -Dbaseline='o l d' -Dadd=old -Dseed="));
+        String quoted = "'" + folder + "/it'\\''s here'";
+
+        String command = ResumeCommand.retesting(RunReader.read(copy)).orElseThrow();
+
+        assertTrue(command.endsWith("secrets-managers.yaml -Dadd=" + quoted + " -Dbaseline=" + quoted), command);
     }
 
     @Test

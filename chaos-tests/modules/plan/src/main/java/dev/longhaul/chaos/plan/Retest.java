@@ -41,7 +41,7 @@ public final class Retest {
         List<String> names = List.of(plan.cell().system(), plan.cell().system().replaceFirst("\\+.*", ""));
         earlier = plan.settings().find(Settings.BASELINE).stream().flatMap(run -> run.candidates().stream())
                 .filter(one -> one.topology().equals(Plan.chosenName(topology)) && names.contains(one.system()))
-                .filter(one -> !one.missed().isEmpty() && !plan.system().isBuiltIn()).toList();
+                .filter(one -> !one.missed().isEmpty()).toList();
     }
 
     /** Returns the planned steps with the retests in front. */

@@ -17,6 +17,7 @@ import dev.longhaul.results.page.section.FindingList;
 import dev.longhaul.results.page.section.Prescription;
 import dev.longhaul.results.page.section.RecordInputs;
 import dev.longhaul.results.page.section.Subject;
+import dev.longhaul.results.page.text.CauseText;
 import dev.longhaul.results.page.text.CoverageText;
 import dev.longhaul.results.page.text.Facts;
 import dev.longhaul.results.page.text.HarnessNotes;
@@ -255,7 +256,7 @@ public final class RecordPage {
                     : "[" + Words.sentence(entry.status().label()) + "] ";
             grid.row(List.of(Value.of(status + finding.title()).note(finding.product()).note(finding.id()),
                     entry.retest().isEmpty()
-                            ? Value.of(finding.evidence())
+                            ? Value.of(finding.evidence()).note(finding.cause().map(CauseText::sentences).orElse(""))
                             : Value.of(entry.retest()).note("Baseline: " + finding.evidence()),
                     Value.of(fixed ? "–" : finding.remedy()), Value.of(""), Value.of("")));
         }
