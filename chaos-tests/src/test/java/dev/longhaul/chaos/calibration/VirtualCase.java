@@ -56,6 +56,8 @@ record VirtualCase(long seed, Plant plant, Style style, String topology, TrialKi
     static final String TWO_TIERS = "two-tiers";
     /** A topology with one node in each of two regions. */
     static final String PAIR = "pair";
+    /** A topology with two nodes in the first region, one in the second, and only clients in the third. */
+    static final String TWO_PLUS_ONE = "two-plus-one";
 
     private static final long SECOND = Plant.SECOND;
     private static final Timeouts TIMEOUTS = new Timeouts(SECOND, 2 * SECOND, SECOND / 10);
@@ -116,6 +118,7 @@ record VirtualCase(long seed, Plant plant, Style style, String topology, TrialKi
         return WORLDS.computeIfAbsent(topology, name -> switch (name) {
             case TWO_TIERS -> World.load("us-eu-ap").placed("shop", List.of("1", "2", "3", "1", "2", "3"));
             case PAIR -> World.load("us-eu-ap").placed("pair", List.of("1", "2"));
+            case TWO_PLUS_ONE -> World.load("us-eu-ap").placed(name, List.of("1", "1", "2"));
             default -> World.load(name);
         });
     }

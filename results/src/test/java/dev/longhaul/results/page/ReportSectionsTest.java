@@ -36,8 +36,8 @@ class ReportSectionsTest {
     @Test
     void sectionsComeInOrderAndOnlyWithData() {
         assertEquals(
-                List.of("charts", "distance", "failover", "downtime", "latency", "elections", "split-brain", "safety",
-                        "method"),
+                List.of("charts", "distance", "failover", "downtime", "causes", "latency", "elections", "split-brain",
+                        "safety", "method"),
                 PAGE.found(SECTIONS));
         assertEquals(List.of("method"), ReportParts.of(Runs.ended("failed", 4, trial -> false)).found(SECTIONS));
     }

@@ -4,7 +4,7 @@ import dev.longhaul.results.record.Probe;
 
 /** An exchange that knows why its request failed, in words that have no text of the response. */
 public abstract class ExplainedExchange implements Transport.Exchange {
-    public static final String TIMEOUT = "timeout";
+    public static final String TIMEOUT = Probe.TIMEOUT;
     public static final String NO_ENDPOINT = "no endpoint";
     /** A connection attempt that fails later than this has timed out. */
     private static final long REFUSAL = 900_000_000;

@@ -17,6 +17,8 @@ public record Probe(long t, String cluster, String trial, String client, Kind ki
     public static final int PROCESS = -1;
     /** A region sends each {@link Kind#occasional() occasional} probe once in this many intervals. */
     public static final int CYCLE = 5;
+    /** The reason of a request that got no response in time. */
+    public static final String TIMEOUT = "timeout";
     /** The reason of an old secret's read that found nothing. */
     public static final String NOT_FOUND = "not found";
     /** The reason of an old secret's read that found something else. */

@@ -1,15 +1,18 @@
 package dev.longhaul.results.figure.cause;
 
+import dev.longhaul.results.figure.downtime.Timelines;
 import dev.longhaul.results.figure.downtime.Wait;
 import dev.longhaul.results.figure.statistics.Span;
 import dev.longhaul.results.record.Operation;
 import dev.longhaul.results.record.Probe;
 import dev.longhaul.results.record.Run;
+import dev.longhaul.results.record.TrialRecord;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** What the probes of one cluster got, or its workload if it had no probes. */
@@ -29,21 +32,26 @@ final class Answers {
     /** In the order in which they were due. */
     private final List<Request> all;
 
-    private Answers(Stream<Request> requests) {
+    private final List<Operation> workload;
+
+    private Answers(Stream<Request> requests, List<Operation> workload) {
+        this.workload = workload;
         all = requests.sorted(Comparator.comparingLong(Request::due)).toList();
     }
 
-    static Answers ofProbes(Run run, String cluster) {
-        return new Answers(run.probes().stream().filter(probe -> probe.cluster().equals(cluster))
+    static Answers ofProbes(Run run, TrialRecord trial) {
+        return new Answers(run.probes().stream().filter(probe -> probe.cluster().equals(trial.cluster()))
                 .filter(probe -> probe.periodic() || probe.kind().occasional())
                 .filter(probe -> probe.result() == Probe.Result.OK || probe.result() == Probe.Result.FAILED)
                 .map(probe -> new Request(probe.client(), probe.kind().series(), probe.t(), probe.end(),
-                        probe.result() == Probe.Result.OK, probe.node(), probe.reason())));
+                        probe.result() == Probe.Result.OK, probe.node(), probe.reason())),
+                Timelines.of(run).workload(trial));
     }
 
     static Answers ofWorkload(List<Operation> workload) {
         return new Answers(workload.stream().map(one -> new Request(one.client(),
-                one.writes() ? Probe.Kind.WRITE : Probe.Kind.READ, one.t(), one.end(), !one.failed(), one.node(), "")));
+                one.writes() ? Probe.Kind.WRITE : Probe.Kind.READ, one.t(), one.end(), !one.failed(), one.node(), "")),
+                workload);
     }
 
     /** Returns the requests that were due in a period. */
@@ -54,6 +62,15 @@ final class Answers {
     /** Returns the requests that were both due and served within a period. */
     Stream<Request> served(Span period) {
         return due(period).filter(one -> one.served() && one.end() < period.to());
+    }
+
+    /** Returns when the first write of a period was acknowledged to anybody; the period's end if none was. */
+    long firstCommit(Span period) {
+        LongStream ofProbes = served(period).filter(one -> one.kind() == Probe.Kind.WRITE).mapToLong(Request::end);
+        LongStream ofWorkload = workload.stream()
+                .filter(one -> one.writes() && one.outcome() == Operation.Outcome.OK && period.contains(one.t()))
+                .mapToLong(Operation::end);
+        return LongStream.concat(ofProbes, ofWorkload).reduce(period.to(), Math::min);
     }
 
     /** Returns the nodes that a site's clients ever asked. */

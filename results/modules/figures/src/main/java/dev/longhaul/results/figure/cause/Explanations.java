@@ -10,10 +10,10 @@ import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.Probe;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunHeader;
+import dev.longhaul.results.record.TrialCause;
 import dev.longhaul.results.record.TrialRecord;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,13 +25,10 @@ public final class Explanations {
     /** For a sweep, which stores no single trials. */
     public static final Explanations NONE = new Explanations(Optional.empty(), List.of(), List.of());
 
-    /** One round trip opens a connection, one carries the request, and the node may forward it. */
-    private static final int ROUND_TRIPS = 3;
-
     private record Source(Run run, Layers layers) {}
 
     /** One site's wait, before it has evidence. */
-    private record Waiting(String client, Probe.Kind kind, Span span, boolean over) {}
+    private record Waiting(String client, Probe.Kind kind, Span span, boolean over, boolean ended) {}
 
     private final Optional<Source> source;
     private final List<Downtime> trials;
@@ -62,6 +59,38 @@ public final class Explanations {
                 .findFirst().flatMap(this::explain));
     }
 
+    /** Returns the first queue that kept growing until a heal, and so missed the load objective. */
+    public synchronized Optional<Explanation> ofQueue() {
+        return trials.stream().filter(one -> one.trial().cause() == TrialCause.QUEUE_GREW).findFirst()
+                .flatMap(downtime -> queue(downtime, answers(downtime)));
+    }
+
+    /** Requests that are served late are no outage, so this looks for a queue in the whole time of the fault. */
+    private Optional<Explanation> queue(Downtime downtime, Answers answers) {
+        TrialRecord trial = downtime.trial();
+        if (!trial.kind().awaitsWrites() || trial.phases().to() <= trial.phases().from()) {
+            return Optional.empty();
+        }
+        Span fault = new Span(trial.phases().from(), trial.phases().to());
+        for (Downtime.Region region : downtime.regions()) {
+            if (region.writes() && region.connected().isPresent()) {
+                Waiting whole = new Waiting(region.client(), Probe.Kind.WRITE, fault, false, false);
+                Phase last = new Phases(episode(trial, downtime.interval(), answers, whole)).inOrder().getLast();
+                if (last.cause() == OutageCause.OVERLOAD) {
+                    return Optional.of(new Explanation(trial.trial(), trial.kind(), region.client(), List.of(last),
+                            List.of()));
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Answers answers(Downtime downtime) {
+        return downtime.probed()
+                ? Answers.ofProbes(source.orElseThrow().run(), downtime.trial())
+                : Answers.ofWorkload(downtime.requests());
+    }
+
     /** Explains the longest outage that no fault, heal or step began. */
     public synchronized Optional<Explanation> ofUnprovoked() {
         // The host or Longhaul itself may have caused any other.
@@ -72,7 +101,7 @@ public final class Explanations {
         Run run = source.orElseThrow().run();
         return run.trials().stream().filter(trial -> trial.trial().equals(longest.cause().trial())).findFirst()
                 .map(trial -> explain(trial, Timelines.of(run).timeline(trial).interval(),
-                        Answers.ofProbes(run, trial.cluster()), List.of(waiting(longest, longest.length()))));
+                        Answers.ofProbes(run, trial), List.of(waiting(longest, longest.length()))));
     }
 
     private Optional<Explanation> explain(Downtime downtime) {
@@ -86,23 +115,24 @@ public final class Explanations {
         if (waits.isEmpty()) {
             sinceFault(downtime).ifPresent(waits::add);
         }
+        Answers answers = answers(downtime);
+        Optional<Explanation> queue = queue(downtime, answers);
         if (waits.isEmpty()) {
-            return Optional.empty();
+            return queue;
         }
         // Writes stand for the other requests that waited about as long.
         waits.sort(Comparator.comparingLong(
                 (Waiting one) -> one.span().length() + (one.kind() == Probe.Kind.WRITE ? Wait.IN_FLIGHT : 0))
                 .reversed());
-        Answers answers = downtime.probed()
-                ? Answers.ofProbes(source.orElseThrow().run(), trial.cluster())
-                : Answers.ofWorkload(downtime.requests());
-        return Optional.of(explain(trial, downtime.interval(), answers, waits));
+        Explanation longest = explain(trial, downtime.interval(), answers, waits);
+        return Optional.of(queue.isEmpty() ? longest : longest.with(queue.get().main()));
     }
 
     /** @param length the outage's length as figures have it, which may count from the fault */
     private static Waiting waiting(Outage outage, Wait length) {
         long end = outage.since() + outage.length().most();
-        return new Waiting(outage.client(), outage.kind().series(), new Span(end - length.most(), end), length.over());
+        return new Waiting(outage.client(), outage.kind().series(), new Span(end - length.most(), end), length.over(),
+                outage.length().over());
     }
 
     /** A failover has a downtime without a failed probe, and without any probes. It must have begun at the fault. */
@@ -119,44 +149,36 @@ public final class Explanations {
         if (wait.most() == 0 || servedMeanwhile) {
             return Optional.empty();
         }
-        return Optional.of(new Waiting(worst.get().client(), Probe.Kind.WRITE, span, wait.over()));
+        return Optional.of(new Waiting(worst.get().client(), Probe.Kind.WRITE, span, wait.over(), wait.over()));
     }
 
     /** @param waits the longest first */
     private Explanation explain(TrialRecord trial, long interval, Answers answers, List<Waiting> waits) {
         Waiting longest = waits.getFirst();
         List<Phase> phases = new Phases(episode(trial, interval, answers, longest)).inOrder();
-        Explanation own = new Explanation(trial.trial(), trial.kind(), longest.client(), phases, List.of());
-        Map<OutageCause, Phase> others = new EnumMap<>(OutageCause.class);
+        Explanation found = new Explanation(trial.trial(), trial.kind(), longest.client(), phases, List.of());
+        double notable = Explanation.NOTABLE * found.nanos();
         for (Waiting wait : waits) {
-            if (wait.span().overlap(longest.span()) < Explanation.NOTABLE * own.nanos()) {
+            boolean afterHeal = wait.span().from() >= Math.max(trial.phases().to(), longest.span().to());
+            if (afterHeal || wait.span().length() < notable) {
                 continue;
             }
-            Phases ofSite = new Phases(episode(trial, interval, answers, wait));
+            Episode episode = episode(trial, interval, answers, wait);
+            Phases ofSite = new Phases(episode);
             for (Phase phase : Stream.concat(ofSite.hidden().stream(), ofSite.inOrder().stream()).toList()) {
-                if (phase.known() && (phase.untilHeal() || phase.nanos() >= Explanation.NOTABLE * own.nanos())) {
-                    others.putIfAbsent(phase.cause(), phase);
+                boolean endless = phase.untilHeal() && phase.nanos() > episode.resolution();
+                if (phase.known() && (endless || phase.nanos() >= notable)) {
+                    found = found.with(phase);
                 }
             }
         }
-        own.causes().forEach(phase -> others.remove(phase.cause()));
-        return new Explanation(trial.trial(), trial.kind(), longest.client(), phases, List.copyOf(others.values()));
+        return found;
     }
 
     private Episode episode(TrialRecord trial, long interval, Answers answers, Waiting wait) {
         Source known = source.orElseThrow();
         ClusterRecord cluster = clusters.computeIfAbsent(trial.cluster(), id -> new ClusterRecord(known.run(), id));
-        long longestRtt = 2 * known.layers().topology.links().stream().mapToLong(RunHeader.LinkRecord::delay).max()
-                .orElse(0);
-        long resolution = Math.max(interval, Wait.IN_FLIGHT) + ROUND_TRIPS * longestRtt;
-        Span span = wait.span();
-        // The trial gave up on such an outage. What follows its heal is the recovery, which has its own figure.
-        if (!wait.over() && trial.kind().awaitsWrites()) {
-            long heal = cluster.faultsAt(trial.phases().to() - 1).stream().mapToLong(ClusterRecord::healOf).min()
-                    .orElse(span.to());
-            span = span.contains(heal) ? new Span(span.from(), heal) : span;
-        }
-        return new Episode(known.layers(), cluster, answers, wait.client(), wait.kind(), span, wait.over(), resolution,
-                !trial.cause().starved());
+        return new Episode(known.layers(), cluster, answers, wait.client(), wait.kind(), wait.span(), wait.over(),
+                wait.ended(), interval, trial);
     }
 }

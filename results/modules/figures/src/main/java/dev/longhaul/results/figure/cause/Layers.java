@@ -26,6 +26,7 @@ final class Layers {
 
     final RunHeader.WorldRecord topology;
     final Timeouts timeouts;
+    final long longestRtt;
     final List<ServiceInstance> processes;
     final List<Layer> all;
     /** Whether Longhaul knows the system only by its services, and so neither its timeouts nor its dependencies. */
@@ -36,6 +37,7 @@ final class Layers {
     Layers(RunHeader run, RunHeader.WorldRecord topology, Cell cell) {
         this.topology = topology;
         timeouts = cell.timeouts();
+        longestRtt = 2 * topology.links().stream().mapToLong(RunHeader.LinkRecord::delay).max().orElse(0);
         processes = ServiceInstance.of(run, topology, cell);
         opaque = run.has(cell, SystemTrait.HIDDEN_ELECTIONS);
         List<RoleRecord> declared = run.system(cell).map(SystemRecord::roles).orElse(List.of());

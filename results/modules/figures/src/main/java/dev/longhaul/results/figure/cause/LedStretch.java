@@ -5,11 +5,15 @@ import dev.longhaul.results.figure.downtime.Wait;
 import dev.longhaul.results.figure.statistics.Span;
 import dev.longhaul.results.record.Probe;
 import dev.longhaul.results.record.ServiceInstance;
+import dev.longhaul.results.record.TrialCause;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.OptionalLong;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Says why a site's clients waited although the cluster had a leader, from what each site's requests got. */
@@ -39,75 +43,92 @@ final class LedStretch {
     }
 
     List<Phase> phases() {
-        Stretch uncommitted = whole.until(firstServed(request -> request.kind() == Probe.Kind.WRITE));
-        Optional<ServiceInstance> replica = awaitedReplica(uncommitted.span());
-        if (replica.isEmpty()) {
+        Span span = whole.span();
+        long committed = Math.max(span.from(), answers.firstCommit(sinceFault()));
+        Optional<ServiceInstance> replica = leader
+                .flatMap(node -> reach.missingPeers(layers.primary.orElse(node)).stream().findFirst());
+        OptionalLong hung = replica.isEmpty() ? OptionalLong.empty() : hungSince(new Span(span.from(), committed));
+        if (hung.isEmpty()) {
             return ofClients(whole);
         }
         List<Phase> phases = new ArrayList<>();
-        phases.add(uncommitted.as(OutageCause.REPLICA).at(replica.get().region(), Layers.name(replica.get())));
-        if (uncommitted.span().to() < whole.span().to()) {
-            phases.addAll(ofClients(whole.from(uncommitted.span().to())));
+        if (hung.getAsLong() > span.from()) {
+            phases.add(ofRoute(whole.until(hung.getAsLong()), true));
+        }
+        phases.add(whole.until(committed).from(hung.getAsLong()).as(OutageCause.REPLICA)
+                .at(replica.get().region(), Layers.name(replica.get())));
+        if (committed < span.to()) {
+            phases.addAll(ofClients(whole.from(committed)));
         }
         return phases;
     }
 
-    /** Returns when the first such request since the fault was served, but no time outside the stretch. */
-    private long firstServed(Predicate<Request> chosen) {
+    /** A request that was due just before the fault took effect can still have got through. */
+    private Span sinceFault() {
         Span span = whole.span();
-        // A request that was due just before the fault took effect can still have got through.
-        Span sinceFault = new Span(Math.min(episode.inEffect(span.from()), span.to()), span.to());
-        long first = answers.served(sinceFault).filter(chosen).mapToLong(Request::end).min().orElse(span.to());
-        return Math.max(span.from(), first);
+        return new Span(Math.min(episode.inEffect(span.from()), span.to()), span.to());
     }
 
-    /** Returns the replica for which the leader, or the database below it, waited in a period without any commit. */
-    private Optional<ServiceInstance> awaitedReplica(Span period) {
-        // A new leader's first commit can take a few round trips more, and longer still on a busy host.
-        long slowCommit = (episode.calmHost() ? 1 : 2) * SLOW_COMMIT * episode.resolution();
-        if (leader.isEmpty() || period.length() <= slowCommit) {
-            return Optional.empty();
-        }
+    /**
+     * Returns from when only the writes hung, in a period without any commit. Served reads show that the path to the
+     * leader works, and that the leader is not too busy to answer.
+     */
+    private OptionalLong hungSince(Span period) {
         // A leader that goes on to step down may just have been slow to notice that it had no quorum.
         boolean stepsDown = whole.leader().orElseThrow().span().to() <= period.to();
-        if (stepsDown && layers.primary.isEmpty()) {
-            return Optional.empty();
+        Optional<Request> firstRead = answers.served(period).filter(request -> request.kind() == Probe.Kind.READ)
+                .filter(request -> reach.reaches(request.client(), leader.orElseThrow()))
+                .min(Comparator.comparingLong(Request::end));
+        if (firstRead.isEmpty() || stepsDown && layers.primary.isEmpty()) {
+            return OptionalLong.empty();
         }
-        for (String site : layers.topology.clients()) {
-            if (reach.reaches(site, leader.get()) && onlyWritesHung(site, period)) {
-                return reach.missingPeers(layers.primary.orElse(leader.get())).stream().findFirst();
-            }
-        }
-        return Optional.empty();
-    }
-
-    /** Served reads show that the path to the leader works, and that it is not too busy to answer. */
-    private boolean onlyWritesHung(String site, Span period) {
-        Optional<Request> first = answers.due(period)
-                .filter(request -> request.client().equals(site) && request.kind() == Probe.Kind.WRITE).findFirst();
-        if (first.isEmpty() || first.get().waited() <= episode.resolution()) {
-            return false;
-        }
-        Span hung = new Span(first.get().due(), Math.min(first.get().end(), period.to()));
-        return answers.served(hung).anyMatch(request -> request.client().equals(site)
-                && request.kind() == Probe.Kind.READ
-                && request.end() < period.to() - Wait.IN_FLIGHT);
+        Request read = firstRead.get();
+        long slow = SLOW_COMMIT * episode.resolution();
+        long since = read.end() - period.from() <= slow ? period.from() : read.end();
+        Optional<Request> write = answers.due(new Span(since, period.to()))
+                .filter(request -> request.client().equals(read.client()) && request.kind() == Probe.Kind.WRITE)
+                .findFirst();
+        boolean writeHung = write.isPresent() && write.get().waited() > episode.resolution();
+        boolean longEnough = period.to() - since > (episode.calmHost() ? slow : 2 * slow);
+        boolean readMeanwhile = read.end() < period.to() - Wait.IN_FLIGHT;
+        return writeHung && longEnough && readMeanwhile ? OptionalLong.of(since) : OptionalLong.empty();
     }
 
     private List<Phase> ofClients(Stretch stretch) {
-        long served = Math.max(stretch.span().from(), firstServed(this::isOwn));
-        if (!waitsKeptGrowing()) {
-            return List.of(ofRoute(stretch, served >= stretch.span().to() - episode.resolution()));
+        Span span = stretch.span();
+        long answered = answers.served(sinceFault()).filter(this::isOwn).mapToLong(Request::end)
+                .filter(span::contains).min().orElse(span.to());
+        boolean queued = waitsKeptGrowing();
+        if (!queued && answered >= span.to() - episode.resolution()) {
+            return List.of(ofRoute(stretch, true));
         }
-        String site = leader.map(ServiceInstance::region).orElse("");
-        // Until the first answer, a queue and a stale route look the same.
-        Stretch unanswered = stretch.until(served);
-        if (unanswered.span().length() <= episode.resolution()) {
-            return List.of(stretch.as(OutageCause.OVERLOAD).at(site, ""));
+        if (answered <= span.from() + episode.resolution()) {
+            return List.of(queued ? overload(stretch) : ofRoute(stretch, false));
         }
-        return List.of(
-                wentToDeadEnds(unanswered.span()) ? ofRoute(unanswered, true) : unanswered.as(OutageCause.UNKNOWN),
-                stretch.from(served).as(OutageCause.OVERLOAD).at(site, ""));
+        Stretch unanswered = stretch.until(answered);
+        Stretch rest = stretch.from(answered);
+        if (queued) {
+            return List.of(ofQueue(unanswered), overload(rest));
+        }
+        Phase first = ofRoute(unanswered, true);
+        // A proxy that has found the new leader can go on sending a share of the requests to the old one.
+        boolean partlyStale = first.cause() == OutageCause.STALE_ROUTE && isPartlyStale(rest.span());
+        return List.of(first, partlyStale ? rest.as(first.cause()).at(first.site(), "") : ofRoute(rest, false));
+    }
+
+    /** Judges a time without any answer, beside a queue that kept growing. */
+    private Phase ofQueue(Stretch unanswered) {
+        Span before = new Span(Math.min(sinceFault().from(), unanswered.span().from()), unanswered.span().from());
+        long elected = whole.leader().map(tenure -> tenure.span().from()).orElse(onset);
+        boolean queueCameFirst = answers.served(before).anyMatch(request -> isOwn(request) && request.end() > elected);
+        if (wentToDeadEnds(unanswered.span()) || !queueCameFirst) {
+            return ofRoute(unanswered, true);
+        }
+        return overload(unanswered);
+    }
+
+    private Phase overload(Stretch stretch) {
+        return stretch.as(OutageCause.OVERLOAD).at(leader.map(ServiceInstance::region).orElse(""), "");
     }
 
     private boolean isOwn(Request request) {
@@ -115,11 +136,16 @@ final class LedStretch {
     }
 
     private boolean waitsKeptGrowing() {
+        // The trial has watched all requests until its heal, also those that timed out.
+        if (whole.unfinished() && episode.trial().cause() == TrialCause.QUEUE_GREW) {
+            return true;
+        }
         // The queue has to grow for a while before a wait is long enough to be an outage.
         long from = whole.leader().map(tenure -> Math.max(onset, tenure.span().from())).orElse(onset);
-        List<Request> served = answers.served(new Span(onset, whole.span().to())).filter(this::isOwn)
-                .filter(request -> request.end() >= from).toList();
-        return episode.calmHost() && Answers.keptGrowing(served);
+        Map<Probe.Kind, List<Request>> served = answers.served(new Span(onset, whole.span().to()))
+                .filter(request -> request.client().equals(episode.client()) && request.end() >= from)
+                .collect(Collectors.groupingBy(Request::kind));
+        return episode.calmHost() && served.values().stream().anyMatch(Answers::keptGrowing);
     }
 
     /** @param total whether the site got no answer at all in this stretch */
@@ -127,14 +153,19 @@ final class LedStretch {
         Phase routing = stretch.as(OutageCause.ROUTING).at(episode.client(), "");
         Phase stale = stretch.as(OutageCause.STALE_ROUTE).at(episode.client(), "");
         Phase unknown = stretch.as(OutageCause.UNKNOWN);
-        boolean foundRoute = !stretch.unfinished() && whole.leader().map(tenure -> tenure.span().to())
-                .orElse(Long.MAX_VALUE) > stretch.span().to();
+        // A stretch can also end because a leader or a fault has changed.
+        long end = stretch.span().to();
+        boolean foundRoute = !stretch.unfinished() && (end < whole.span().to() || end == episode.span().to());
+        boolean cutFromLeader = leader.isPresent() && !reach.clientReaches(leader.get());
+        boolean othersServed = answers.served(certain(stretch.span()))
+                .anyMatch(request -> request.kind() == episode.kind() && !isOwn(request));
+        if (leader.isEmpty() && !othersServed && !foundRoute) {
+            // Nothing shows that there was a leader to reach.
+            return unknown;
+        }
         if (!hasPath()) {
             return foundRoute || !total ? unknown : routing;
         }
-        boolean cutFromLeader = leader.isPresent() && !reach.clientReaches(leader.get());
-        boolean othersServed = answers.served(stretch.span())
-                .anyMatch(request -> request.kind() == episode.kind() && !isOwn(request));
         if (total && cutFromLeader && othersServed) {
             return foundRoute ? stale : routing;
         }
@@ -159,11 +190,23 @@ final class LedStretch {
         return reach.clientReaches(entry) && leader.map(node -> reach.connects(entry, node)).orElse(true);
     }
 
-    /** Returns whether requests failed, and all of those had gone to nodes that are cut off from the leader. */
+    /** Returns whether more requests failed than were slow, and all had gone to nodes cut off from the leader. */
     private boolean wentToDeadEnds(Span period) {
         List<Request> failed = answers.due(period).filter(request -> isOwn(request) && !request.served()).toList();
-        return !failed.isEmpty()
+        return failed.size() > slowAnswers(period)
                 && failed.stream().allMatch(request -> request.node() >= 0 && !leadsOn(layers.node(request.node())));
+    }
+
+    private long slowAnswers(Span period) {
+        return answers.due(period)
+                .filter(request -> isOwn(request) && request.served() && request.waited() > episode.resolution())
+                .count();
+    }
+
+    /** Returns whether a share of the requests was served at once, to the end, and no server failed the others. */
+    private boolean isPartlyStale(Span period) {
+        Span secondHalf = new Span(period.from() + period.length() / 2, period.to());
+        return answers.served(secondHalf).anyMatch(this::isOwn) && slowAnswers(period) == 0 && !hasOwnErrors(period);
     }
 
     /** Returns whether a proxy stood between the clients and a new leader, and passed no request on to it. */
@@ -179,10 +222,35 @@ final class LedStretch {
         List<ServiceInstance> leading = layers.of(leader.get()).members();
         boolean direct = failed.stream()
                 .anyMatch(request -> request.node() >= 0 && leading.contains(layers.node(request.node())));
-        Span certain = new Span(period.from(), Math.max(period.from(), period.to() - episode.resolution()));
-        boolean anyAnswer = answers.served(certain).anyMatch(request -> request.client().equals(episode.client()));
-        boolean ownErrors = failed.stream().anyMatch(request -> OWN_ERROR.matcher(request.reason()).matches());
-        return !failed.isEmpty() && !direct && !anyAnswer && (othersServed || !ownErrors);
+        boolean anyAnswer = answers.served(certain(period))
+                .anyMatch(request -> request.client().equals(episode.client()));
+        if (failed.isEmpty() || direct || anyAnswer) {
+            return false;
+        }
+        // Timeouts at the end can come from a leader that the proxy has long found.
+        Optional<Request> last = failed.reversed().stream().filter(request -> request.end() < period.to()).findFirst();
+        boolean turnedAway = last.isPresent() && !last.get().reason().equals(Probe.TIMEOUT);
+        // A leader that only hangs serves its open requests when it goes on.
+        boolean leftBehind = episode.over()
+                && failed.stream().anyMatch(request -> request.end() > period.to() + Wait.IN_FLIGHT / 2);
+        return othersServed || (turnedAway || leftBehind) && !reachedAServer(certain(period));
+    }
+
+    /** Leaves out the end of a period, in which the service may already have been back. */
+    private Span certain(Span period) {
+        return new Span(period.from(), Math.max(period.from(), period.to() - episode.resolution()));
+    }
+
+    /** Returns whether a server failed a request of this period itself, or held one and then served it. */
+    private boolean reachedAServer(Span period) {
+        long slow = SLOW_COMMIT * episode.resolution();
+        boolean held = answers.due(period)
+                .anyMatch(request -> isOwn(request) && request.served() && request.waited() > slow);
+        return held || hasOwnErrors(period);
+    }
+
+    private boolean hasOwnErrors(Span period) {
+        return answers.due(period).anyMatch(request -> isOwn(request) && OWN_ERROR.matcher(request.reason()).matches());
     }
 
     /** A service of a Compose project is needed if its loss alone stops every site until the heal. */

@@ -20,6 +20,8 @@ public record Phase(OutageCause cause, Stage stage, long nanos, boolean untilHea
         VOTE,
         /** From then until the winner was ready to serve. */
         PROMOTION,
+        /** From then until a request got through, which took no longer than the probes can resolve. */
+        RESUMPTION,
         /** The fault was over, and clients still waited. */
         AFTER_HEAL
     }

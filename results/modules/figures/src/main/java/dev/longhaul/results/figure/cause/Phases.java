@@ -32,8 +32,10 @@ final class Phases {
         cluster = episode.cluster();
         List<Stretch> stretches = Stretches.of(episode);
         for (Stretch stretch : stretches) {
-            boolean isLast = stretch == stretches.getLast();
-            judge(stretch).forEach(phase -> add(phase, isLast));
+            List<Phase> phases = judge(stretch);
+            for (int at = 0; at < phases.size(); at++) {
+                add(phases.get(at), stretch == stretches.getLast() && at == phases.size() - 1);
+            }
         }
         if (found.isEmpty()) {
             found.add(Phase.unknown(0));
@@ -50,7 +52,7 @@ final class Phases {
         return hidden;
     }
 
-    private void add(Phase phase, boolean inLastStretch) {
+    private void add(Phase phase, boolean isLast) {
         if (phase.nanos() == 0) {
             return;
         }
@@ -60,19 +62,27 @@ final class Phases {
         }
         Phase last = found.getLast();
         boolean same = last.cause() == phase.cause() && last.stage() == phase.stage();
-        // Probes cannot tell such a short time from the end of the phase before it.
-        boolean unresolved = inLastStretch && phase.nanos() <= episode.resolution()
-                && (!phase.known() || phase.cause() == OutageCause.STALE_ROUTE);
+        // One probe can fail before its client has learned of the recovery, and the next is due an interval later.
+        boolean brief = (isLast || phase.untilHeal()) && phase.nanos() <= episode.resolution() + episode.interval();
+        boolean unresolved = brief && last.known() && (!phase.known() || phase.cause() == OutageCause.STALE_ROUTE);
         boolean inFlight = found.size() == 1 && !last.known() && last.nanos() <= episode.resolution();
-        if (same || unresolved) {
-            // An election that has a winner is over, whatever the heal then ended.
-            boolean won = !same && last.cause() == OutageCause.ELECTION;
-            found.add(found.removeLast().through(won ? Phase.unknown(phase.nanos()) : phase));
+        if (unresolved && last.cause() == OutageCause.ELECTION && !last.untilHeal()) {
+            found.add(afterElection(last, phase));
+        } else if (same || unresolved) {
+            found.add(found.removeLast().through(phase));
         } else if (inFlight) {
             found.add(phase.through(found.removeLast()));
         } else {
             found.add(phase);
         }
+    }
+
+    /** The election had a winner, so it is over, whatever the heal then ended. */
+    private static Phase afterElection(Phase election, Phase brief) {
+        if (brief.untilHeal()) {
+            return new Phase(OutageCause.UNKNOWN, Stage.WHOLE, brief.nanos(), true, "", "");
+        }
+        return new Phase(election.cause(), Stage.RESUMPTION, brief.nanos(), false, election.site(), election.process());
     }
 
     private List<Phase> judge(Stretch stretch) {

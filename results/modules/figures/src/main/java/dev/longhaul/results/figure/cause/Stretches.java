@@ -4,6 +4,7 @@ import dev.longhaul.results.figure.cause.ClusterRecord.Tenure;
 import dev.longhaul.results.figure.cause.Stretch.State;
 import dev.longhaul.results.figure.downtime.Wait;
 import dev.longhaul.results.figure.statistics.Span;
+import dev.longhaul.results.record.FaultRecord;
 import dev.longhaul.results.record.ManualStep;
 import dev.longhaul.results.record.ServiceInstance;
 import java.util.ArrayList;
@@ -38,7 +39,8 @@ final class Stretches {
         Optional<Tenure> leader = leader(time, reach);
         State state = state(time, reach, leader);
         boolean hasLeader = state == State.LED || state == State.PROMOTING;
-        boolean unfinished = cluster.healsAt(slice.to()) || slice.to() == episode.span().to() && !episode.over();
+        boolean endsByItself = followsHeal(time) ? episode.ended() : episode.over();
+        boolean unfinished = slice.to() == episode.span().to() ? !endsByItself : cluster.healsAt(slice.to());
         Stretch next = new Stretch(state, slice, reach, hasLeader ? leader : Optional.empty(), unfinished);
         if (!found.isEmpty() && continues(found.getLast(), next)) {
             next = next.from(found.removeLast().span().from());
@@ -55,7 +57,7 @@ final class Stretches {
         if (cluster.steps.stream().anyMatch(step -> isDue(step, time, reach))) {
             return State.ATTENDED;
         }
-        if (cluster.faultsAt(time).isEmpty() && found.stream().anyMatch(Stretch::unfinished)) {
+        if (followsHeal(time)) {
             return State.HEALING;
         }
         if (!reach.isKnown() || cluster.steps.stream().anyMatch(step -> isMaintenance(step, time))) {
@@ -72,6 +74,12 @@ final class Stretches {
         }
         boolean seesLeaders = cluster.tenureBefore(time).isPresent();
         return seesLeaders ? State.LEADERLESS : State.LED;
+    }
+
+    /** Returns whether the outage has outlasted a heal, and no fault has begun since. */
+    private boolean followsHeal(long time) {
+        long latestFault = cluster.faultsAt(time).stream().mapToLong(FaultRecord::t).max().orElse(0);
+        return found.stream().anyMatch(earlier -> earlier.unfinished() && earlier.span().to() > latestFault);
     }
 
     /** Returns whether the service waited for this step at an instant. */

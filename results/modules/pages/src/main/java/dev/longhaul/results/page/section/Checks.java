@@ -4,6 +4,7 @@ import dev.longhaul.results.figure.Disruptions;
 import dev.longhaul.results.figure.FigureSet;
 import dev.longhaul.results.figure.ManualWork;
 import dev.longhaul.results.figure.Withdrawn;
+import dev.longhaul.results.figure.cause.Explanation;
 import dev.longhaul.results.figure.downtime.Cause;
 import dev.longhaul.results.figure.run.Failovers;
 import dev.longhaul.results.figure.run.RecoveryTimes;
@@ -177,9 +178,12 @@ final class Checks {
         if (result.claims().isEmpty() && (met || result.missed())) {
             Check check = Check.of("objective-" + Facts.slug(ObjectiveText.name(result)),
                     trials.values().stream().filter(TrialRecord::valid).count());
+            Optional<Explanation> queue = result.criterion() == Criterion.LOAD
+                    ? figures.causes().ofQueue()
+                    : Optional.empty();
             all.add(met
                     ? check
-                    : check.found(Words.sentence(ObjectiveText.result(result)),
+                    : check.because(queue).found(Words.sentence(ObjectiveText.result(result)),
                             Words.sentence(ObjectiveText.evidence(subject.facts().header(), subject.cell(), result))
                                     + ".",
                             result.criterion() == Criterion.LOAD

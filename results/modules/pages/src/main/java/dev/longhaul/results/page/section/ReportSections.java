@@ -27,6 +27,7 @@ public final class ReportSections {
         Configurations run = new Configurations(facts, false);
         new FailoverSection(run).write(page.section("failover", "Failover"));
         new DowntimeSection(run).write(page.section("downtime", "Write downtime"));
+        new CausesSection(all).write(page.section("causes", "Causes"));
         if (!facts.analysis.run().probes().isEmpty()) {
             new ProbesSection(all).write(page.section("probes", "Probes"));
         }

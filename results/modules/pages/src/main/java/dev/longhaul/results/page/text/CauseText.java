@@ -80,6 +80,7 @@ public final class CauseText {
             case DETECTION -> "to detect";
             case VOTE -> "to elect";
             case PROMOTION -> "to promote";
+            case RESUMPTION -> "until a request got through";
             case AFTER_HEAL -> "after the heal";
             case WHOLE -> switch (phase.cause()) {
                 case LAYOUT -> "without a quorum";
