@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 /** "Logins" in probes.md. */
 final class Logins {
     private static final int FEWEST_OF_A_ROUTE = 3;
+    private static final long AFTER_HEAL = 30 * Cluster.SECOND;
     /** Fewer failures in a row may be background errors. */
     private static final int CERTAIN_OUTAGE = 5;
 
@@ -46,8 +47,8 @@ final class Logins {
     static Value downtime(Cluster cluster) {
         Value longest = Value.exactly(0);
         for (Line trial : cluster.trials()) {
-            Map<String, List<Line>> regions = cluster.probes().stream()
-                    .filter(probe -> probe.is("kind", "login") && probe.is("trial", trial.text("trial")))
+            Map<String, List<Line>> regions = cluster.probes().stream().filter(probe -> probe.is("kind", "login"))
+                    .filter(login -> login.t() >= trial.t() && login.t() <= trial.phase("end") + AFTER_HEAL)
                     .collect(Collectors.groupingBy(probe -> probe.text("client")));
             for (List<Line> logins : regions.values()) {
                 longest = longest.max(Value.between(proven(cluster, trial, logins), possible(trial, logins)));
@@ -61,12 +62,12 @@ final class Logins {
         List<Line> troubled = logins.stream().filter(login -> !login.ok() || login.end() - login.t() > Cluster.SECOND)
                 .toList();
         if (troubled.isEmpty()) {
-            return 0;
+            return Cluster.SECOND;
         }
         int before = logins.indexOf(troubled.getFirst()) - 1;
         int after = logins.indexOf(troubled.getLast()) + 1;
         long from = before < 0 ? trial.t() : logins.get(before).t();
-        long to = after == logins.size() ? trial.phase("end") : logins.get(after).end();
+        long to = after == logins.size() ? trial.phase("end") + AFTER_HEAL : logins.get(after).end();
         return to - from;
     }
 

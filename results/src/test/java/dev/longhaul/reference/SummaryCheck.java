@@ -92,8 +92,12 @@ public final class SummaryCheck {
         }
         median("figure_login_latency", raw.loginLatencies());
         boolean untilHeal = !row.get("figure_login_downtime_over_ms").isEmpty();
-        number(untilHeal ? "figure_login_downtime_over_ms" : "figure_login_downtime_ms", raw.loginDowntime(),
-                MILLISECOND);
+        String column = untilHeal ? "figure_login_downtime_over_ms" : "figure_login_downtime_ms";
+        Value downtime = raw.loginDowntime();
+        // Discarded trials give no figure.
+        if (!row.get(column).isEmpty() || downtime.low() > 0) {
+            number(column, downtime, MILLISECOND);
+        }
     }
 
     /** The figure is the highest median of any group, and its sample size is that group's. */

@@ -83,6 +83,7 @@ class SensorsTest {
                         .withUnfinishedRevocation(40).run());
         ApplicationCalibrationTest.badRuns(folder).forEach(analysis -> RUNS.add(analysis.run()));
         RUNS.add(LeaderRun.of(new LeaderProgram(LeaderProgram.Way.DESCRIPTOR, 0, 2 * SECOND, 0, false), 1).run());
+        RUNS.add(RunReader.read(STORED.resolveSibling("failing-logins")));
         // These figures need a product's data or procedures, or a topology's exposure.
         for (String name : List.of("data-size", "maintenance", "tolerance", "existing-cluster", "leaderless",
                 "compose")) {

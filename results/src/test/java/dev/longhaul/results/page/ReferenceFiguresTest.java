@@ -60,6 +60,23 @@ class ReferenceFiguresTest {
         assertTrue(differences.get(0).contains(column), differences.get(0));
     }
 
+    /** The run is that of a calibration store whose logins fail for 25 s, and its other requests for 2 s. */
+    @ParameterizedTest
+    @CsvSource({"figure_login_latency_ms, 150", "figure_login_downtime_ms, 2000", "figure_login_downtime_ms, 40000"})
+    void theReferenceNoticesAWrongFigureOfLogins(String column, String wrong) throws IOException {
+        Path run = RESOURCES.resolve("failing-logins");
+        List<String> lines = summary(run).replaceAll("\"[^\"]*\"", "").lines().toList();
+        List<String> columns = List.of(lines.get(0).split(","));
+        String[] fields = lines.get(1).split(",", -1);
+        fields[columns.indexOf(column)] = wrong;
+        fields[columns.indexOf(column.replace("_ms", "_over_ms"))] = "";
+
+        List<String> differences = new SummaryCheck(run, lines.get(0) + "\n" + String.join(",", fields)).differences();
+
+        assertEquals(1, differences.size(), differences.toString());
+        assertTrue(differences.get(0).contains(column), differences.get(0));
+    }
+
     /** The release joined the failovers of successive trials into one outage. */
     @ParameterizedTest
     @CsvSource({"rate-1, figure_read_downtime_kill_over_ms", "rate-1, figure_partial_outage_over_ms",

@@ -27,6 +27,7 @@ final class DetourAim implements NodeChooser {
     private final Transport directChecks;
     private final Transport forwardingChecks;
     private final String key;
+    /** The least mean time between two checks. They add at most half to the load of a system that is down. */
     private final long interval;
     private final Runnable found;
     /** The nodes that have failed since the client was last served. */
@@ -63,7 +64,7 @@ final class DetourAim implements NodeChooser {
         this.found = found;
         nodes = site.clients().get(client).nearest();
         key = search.keyPrefix() + "node-check-" + client;
-        interval = search.interval();
+        interval = 2 * search.interval();
         prefersNearest = site.stay().isPresent();
         forwarding.allowForwarding();
         directChecks = new RecordedTransport(direct, site, client);
@@ -177,7 +178,6 @@ final class DetourAim implements NodeChooser {
         }
     }
 
-    /** The checks do not outnumber the client's own requests. */
     private void search() {
         if (stopped || unservedSince == NEVER) {
             searching = false;

@@ -58,7 +58,7 @@ class DetourAimTest {
                 () -> "t1", () -> 0, _ -> {}, OptionalLong.empty(), true, false, false, true, false, _ -> {});
         Transport direct = new Wire();
         aim = NodeChooser.of(site, 0, direct, (_, _) -> new Wire(),
-                new NodeChooser.Search(Scouts.PAUSE, LeaderAim.AVOID, _ -> false, SECOND / 5, "run-"), () -> {});
+                new NodeChooser.Search(Scouts.PAUSE, LeaderAim.AVOID, _ -> false, SECOND / 10, "run-"), () -> {});
         routed = aim.route(direct);
         aim.start();
         pass(1);

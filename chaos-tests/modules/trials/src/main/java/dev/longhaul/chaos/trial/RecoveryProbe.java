@@ -66,8 +66,10 @@ final class RecoveryProbe {
     RecoveryProbe(Cluster cluster, List<Integer> hit, boolean followersReport, boolean readsLocally,
             OptionalDouble spareRate) {
         this.cluster = cluster;
-        this.spareRate = spareRate;
         probes = spareRate.isPresent() ? cluster.probes() : Optional.empty();
+        // The clients' own checks take up to half of the room.
+        boolean shared = probes.isPresent() && probes.get().checksNodesInOutages();
+        this.spareRate = shared ? OptionalDouble.of(spareRate.getAsDouble() / 2) : spareRate;
         this.hit = hit;
         this.followersReport = followersReport;
         this.readsLocally = readsLocally;

@@ -124,6 +124,12 @@ public final class Probes {
         return this;
     }
 
+    /** Returns whether clients check other nodes in any outage. A leader's clients do so only without a path to it. */
+    public boolean checksNodesInOutages() {
+        LoadSite clientSite = sites.get();
+        return clientSite.detours() && clientSite.stay().isPresent() && !clientSite.clients().getFirst().fixed();
+    }
+
     public boolean isHostBusy() {
         return hostIsBusy.getAsBoolean();
     }

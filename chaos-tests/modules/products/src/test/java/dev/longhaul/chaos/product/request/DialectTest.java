@@ -18,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -162,6 +163,14 @@ class DialectTest {
     void whatTheSystemHasNoOperationForIsRefused() {
         assertThrows(IllegalArgumentException.class,
                 () -> dialect("openbao").request(new Call.Append("k", "v", SECOND)));
+    }
+
+    @Test
+    void shippedSecretsManagersLogInWithoutTheClientsToken() {
+        for (String name : List.of("openbao", "vault", "openbao-patroni", "openbao-postgres", "openbao-replica")) {
+            assertEquals("", SystemFiles.load(name).login().orElseThrow().ask().headers().get("X-Vault-Token").text());
+        }
+        assertEquals(Optional.empty(), SystemFiles.load("etcd").login());
     }
 
     @Test
