@@ -111,6 +111,7 @@ class StudySitesTest {
         List<String> stored = WorldRecords.of(placed(raft)).nodesWithRoles();
         RunConfig database = study(THREE, "{system: patroni, version: {etcd: 3.5.21}, sites: {etcd: [c]}}");
 
+        assertThat(layout(raft)).isEqualTo("in a: 2 nodes; in b: 1 node; in c: 1 non-voter");
         assertThat(stored).containsExactly("a", "a", "b", "c (non-voter)");
         assertThat(placed(study(THREE, "{system: stretched, sites: {nodes: " + stored + "}}"))).isEqualTo(placed(raft));
         assertThat(database.systems().getFirst().companions(database.worlds()))

@@ -22,6 +22,7 @@ import dev.longhaul.chaos.scheduler.Estimate;
 import dev.longhaul.chaos.scheduler.Race;
 import dev.longhaul.chaos.trial.TrialType.Stage;
 import dev.longhaul.chaos.workload.Mix;
+import dev.longhaul.regions.NodeRole;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.figure.statistics.Numbers;
 import dev.longhaul.results.page.document.Words;
@@ -88,7 +89,7 @@ public record PlanText(RunConfig config) {
         List<String> lines = new ArrayList<>();
         lines.add(named ? title(cell.system().described().orElseThrow().descriptor()) : cell.cell().label());
         if (!cell.system().isBuiltIn()) {
-            lines.addAll(processes(cell.system().instances(topology)));
+            lines.addAll(processes(cell.system().instances(topology), topology));
             Quorums.siteLosses(cell.system(), topology, cell.cell().timeouts())
                     .ifPresent(losses -> lines.addAll(siteLosses(losses)));
             lines.addAll(settings(cell.system().described().orElseThrow().descriptor(), cell.cell().timeouts()));
@@ -115,10 +116,12 @@ public record PlanText(RunConfig config) {
     }
 
     /** Returns a line for each site, such as "in dc1: 2 nodes, etcd". */
-    private static List<String> processes(List<ServiceInstance> all) {
+    private static List<String> processes(List<ServiceInstance> all, World topology) {
         Map<String, Map<String, Integer>> bySite = new LinkedHashMap<>();
         for (ServiceInstance process : all) {
-            bySite.computeIfAbsent(process.region(), _ -> new LinkedHashMap<>()).merge(process.kind(), 1, Integer::sum);
+            NodeRole role = process.isSupporting() ? NodeRole.VOTER : topology.roles().get(process.node().getAsInt());
+            String kind = role == NodeRole.VOTER ? process.kind() : role.text();
+            bySite.computeIfAbsent(process.region(), _ -> new LinkedHashMap<>()).merge(kind, 1, Integer::sum);
         }
         List<String> lines = new ArrayList<>();
         bySite.forEach((site, kinds) -> lines.add("       in " + site + ": " + kinds.entrySet().stream()
@@ -166,8 +169,8 @@ public record PlanText(RunConfig config) {
     }
 
     private static String counted(String kind, int count) {
-        if (kind.equals(ServiceInstance.NODE)) {
-            return TrialWords.count(count, "node");
+        if (kind.equals(ServiceInstance.NODE) || kind.equals(NodeRole.NON_VOTER.text())) {
+            return TrialWords.count(count, kind);
         }
         return count == 1 ? kind : count + " " + kind;
     }
