@@ -11,6 +11,8 @@ import dev.longhaul.chaos.container.Launch;
 import dev.longhaul.chaos.product.descriptor.SystemDescriptor;
 import dev.longhaul.chaos.product.descriptor.SystemReader;
 import dev.longhaul.chaos.product.request.ClusterNames;
+import dev.longhaul.regions.ProcessSites;
+import dev.longhaul.regions.ProcessSites.Member;
 import dev.longhaul.regions.World;
 import dev.longhaul.text.yaml.Yaml;
 import java.net.InetSocketAddress;
@@ -18,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -28,7 +31,12 @@ class CompanionsOfASystemTest {
     private static final DescribedSystem SYSTEM = DescribedSystem.load("openbao-postgres");
 
     /** {@link Loopback} with something beside its nodes. */
-    private record With(Ground nodes, List<Companion> beside) implements Ground {
+    private record With(Ground nodes, World world, List<Companion> beside) implements Ground {
+        @Override
+        public String region(int process) {
+            return process < size() ? world.nodes().get(process) : beside.get(process - size()).region();
+        }
+
         @Override
         public int size() {
             return nodes.size();
@@ -56,7 +64,7 @@ class CompanionsOfASystemTest {
     }
 
     private static DescribedDeployment cluster() {
-        Ground ground = new With(new Loopback(3), SYSTEM.beside(WORLD));
+        Ground ground = new With(new Loopback(3), WORLD, SYSTEM.beside(WORLD));
         ClusterNames names = new ClusterNames(SYSTEM.descriptor(), ground, "run", Optional.empty());
         names.keep("database", "a+b/c=");
         return new DescribedDeployment(names, SYSTEM.images(), Optional.empty());
@@ -79,6 +87,32 @@ class CompanionsOfASystemTest {
         assertTrue(launch.files().get("/start.sh").contains("-p 7003 "), launch.files()::toString);
         assertFalse(cluster().isReady(3, "LOG:  database system was shut down"));
         assertTrue(cluster().isReady(3, "LOG:  database system is ready to accept connections"));
+    }
+
+    @Test
+    void theGeneratedFilesFollowTheSitesOfTheProcesses() {
+        DescribedSystem system = DescribedSystem.load("openbao-patroni");
+        World world = WORLD.placed("two", List.of("1", "2")).withProcesses("mine", ProcessSites.NONE
+                .with("etcd", Member.voters(List.of("eu-west-1")))
+                .with("patroni", Member.voters(List.of("us-east-1", "us-east-1", "ap-northeast-1")))
+                .with("haproxy", Member.voters(List.of("eu-west-1", "us-east-1"))));
+        Ground ground = new With(new Loopback(2), world, system.beside(world));
+        DescribedDeployment cluster = new DescribedDeployment(
+                new ClusterNames(system.descriptor(), ground, "run", Optional.empty()), system.images(),
+                Optional.empty());
+
+        // The nodes are n0 and n1. Then come etcd as n2, Patroni as n3 to n5, and HAProxy as n6 and n7.
+        assertEquals(List.of("n7"), hosts(cluster.launch(0).files().get("/openbao.hcl"), "connection_url"));
+        assertEquals(List.of("n6"), hosts(cluster.launch(1).files().get("/openbao.hcl"), "connection_url"));
+        assertEquals(List.of("n3", "n4", "n5"), hosts(cluster.launch(6).files().get("/haproxy.cfg"), "server n"));
+        assertEquals(List.of("n2"), hosts(cluster.launch(5).files().get("/patroni.yml"), "etcd3"));
+        assertEquals(List.of("n2"), hosts(String.join("\n", cluster.launch(2).arguments()), "--initial-cluster="));
+    }
+
+    private static List<String> hosts(String text, String inLine) {
+        return text.lines().filter(line -> line.contains(inLine))
+                .flatMap(line -> Pattern.compile("(n\\d):\\d").matcher(line).results()).map(host -> host.group(1))
+                .distinct().toList();
     }
 
     private static String refusal(String from, String to) throws Exception {
