@@ -143,6 +143,13 @@ class StudySitesTest {
     }
 
     @Test
+    void aNonVoterDoesNotReplaceALeaderThatHoldsALock() throws IOException {
+        Files.writeString(folder.resolve("lock.yaml"), "like: openbao\ntitle: Lock\nroles: {majority: no}");
+
+        assertThat(losses(study(THREE, "{system: lock.yaml, sites: [a, b (non-voter)]}"))).startsWith(STOPS + "a:");
+    }
+
+    @Test
     void twoCandidatesMayDifferInOnlyTheirVersion() throws IOException {
         RunConfig run = study(THREE, "{system: two-region-database, version: v2.6.2}",
                 "{system: two-region-database, version: {openbao: 2.10, etcd: 3.5.21}}");

@@ -47,7 +47,7 @@ public record SiteLosses(List<Loss> fatal, boolean hasQuorum, boolean manual) {
             hasQuorum |= quorum;
             if (layout.sitesWithNodes().size() == 1) {
                 all.add(new Loss(layout.sitesWithNodes().getFirst(), Why.NO_PROCESS_LEFT, kind.name(), layout));
-            } else if (quorum) {
+            } else if (quorum || layout.sitesWithVoters().size() == 1) {
                 layout.criticalSites().forEach(site -> all.add(new Loss(site, Why.NO_QUORUM, kind.name(), layout)));
             } else if (kind.name().equals(replication.kind())) {
                 layout.crowdedSites(replication.standbys())
