@@ -10,6 +10,7 @@ import dev.longhaul.chaos.scheduler.Agenda;
 import dev.longhaul.results.figure.cause.OutageCause;
 import dev.longhaul.results.figure.cause.Phase;
 import dev.longhaul.results.measure.Analysis;
+import dev.longhaul.results.page.Report;
 import dev.longhaul.results.page.section.Finding;
 import dev.longhaul.results.page.section.FindingList;
 import dev.longhaul.results.page.text.Facts;
@@ -66,12 +67,15 @@ class PastedCureTest {
                 .map(setting -> setting.name() + "=" + setting.value()).toList();
     }
 
-    private static Finding missedRto(CureRecord cures) throws IOException {
+    private static Run missedWith(CureRecord cures) throws IOException {
         Run stored = RunReader.read(MISSED);
         List<SystemRecord> systems = stored.header().systems().stream()
                 .map(system -> system.name().endsWith("postgresql") ? system.withCures(cures) : system).toList();
-        Run run = stored.withHeader(stored.header().withSystems(systems, stored.header().inputs()));
-        return FindingList.of(new Facts(Analysis.of(run)), Optional.empty()).entries().stream()
+        return stored.withHeader(stored.header().withSystems(systems, stored.header().inputs()));
+    }
+
+    private static Finding missedRto(CureRecord cures) throws IOException {
+        return FindingList.of(new Facts(Analysis.of(missedWith(cures))), Optional.empty()).entries().stream()
                 .map(FindingList.Entry::finding).filter(finding -> finding.id().endsWith("/rto-role-fault")).findFirst()
                 .orElseThrow();
     }
@@ -91,6 +95,18 @@ class PastedCureTest {
         assertThat(planned.world().nodes()).containsExactly("us-east-1", "eu-west-1", "ap-northeast-1");
         assertThat(Agenda.of(planned.cells().getFirst(), planned.world()).wanted()).filteredOn(Step::isRetest)
                 .hasSize(3);
+    }
+
+    @Test
+    void thePagesShowTheCureAndTheAdvisedTimeouts() throws IOException {
+        CureRecord cures = cures(study(AS_TESTED));
+
+        Report.write(Analysis.of(missedWith(new CureRecord(cures.settings(), Map.of("ttl", "40"), cures.entry()))),
+                folder);
+
+        assertThat(folder.resolve("record.html")).content().contains("wal_sender_timeout: 5s}", "-Dbaseline=",
+                "Longhaul recommends ttl = 40", "settings: {ttl: 40}");
+        assertThat(folder.resolve("decision.html")).content().contains("Set wal_sender_timeout to 5s, and run");
     }
 
     @Test

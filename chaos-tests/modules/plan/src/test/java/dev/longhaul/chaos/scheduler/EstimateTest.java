@@ -64,7 +64,7 @@ class EstimateTest {
         assertThat(Estimate.of(plan).clusters()).isEqualTo(1);
     }
 
-    private static void assumeCompose() {
+    static void assumeCompose() {
         try {
             ComposeCli.find();
         } catch (EngineException missing) {

@@ -42,11 +42,15 @@ class RetestTest {
     private Path folder;
 
     private Plan retest(String system, Load load, List<TestedFault> missed, String... assignments) throws IOException {
-        Plan plan = Bench.exampleStudy(folder, assignments);
+        return retest(Bench.exampleStudy(folder, assignments), system, load, missed);
+    }
+
+    private static Plan retest(Plan plan, String system, Load load, List<TestedFault> missed) {
+        String topology = Plan.chosenName(plan.worlds().getFirst().world());
         List<FaultResult> results = missed.stream()
                 .map(fault -> new FaultResult(fault, TrialKind.ROLE_FAULT, 1, 0, 2 * MINUTE, true, 0)).toList();
         Baseline baseline = new Baseline("earlier", "", List.of(),
-                List.of(new EarlierCandidate("sites", system, "", Map.of(), Optional.of(load), MINUTE, results)));
+                List.of(new EarlierCandidate(topology, system, "", Map.of(), Optional.of(load), MINUTE, results)));
         return new Plan(plan.worlds().stream().map(world -> new WorldPlan(world.world(), world.cells().stream()
                 .map(cell -> new CellPlan(cell.cell(), cell.system(), cell.trials(), cell.rounds(), cell.underLoad(),
                         cell.workload(), cell.never(), cell.settings().with(Settings.BASELINE, baseline)))
@@ -134,6 +138,20 @@ class RetestTest {
 
         assertThat(bench.ran.subList(0, 3)).map(trial -> target(bench, trial).members()
                 .get(trial.step().index() / faults)).map(ServiceInstance::name).containsOnly("etcd-2");
+    }
+
+    @Test
+    void aComposeProjectFailsWhicheverServiceLeads() throws IOException {
+        EstimateTest.assumeCompose();
+        TestedFault kill = new TestedFault(TrialKind.KILL, Target.LEADER, List.of());
+        Plan plan = Bench.decision("systems=compose/openbao/longhaul.yaml", "regions=us-eu-ap");
+        String system = plan.cells().getFirst().cell().system();
+
+        Bench bench = run(retest(plan, system, new Load(1, 1, false), List.of(kill)));
+
+        FaultPlan faults = new FaultPlan(configuration(bench, system).agenda().trials());
+        assertThat(bench.ran.subList(0, 3)).map(Ran::step).allMatch(step -> step.isRetest()
+                && step.kind() == TrialKind.KILL && faults.followsLeader(step.kind(), step.index()));
     }
 
     @Test

@@ -17,6 +17,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -35,6 +36,17 @@ class FirstTablesTest {
         try (Stream<Path> all = Files.list(STORED)) {
             return all.filter(Files::isDirectory).sorted().toList();
         }
+    }
+
+    @Test
+    void theConsoleEndsWithTheCureAndTheCommandOfItsRetest() throws IOException {
+        Analysis analysis = Analysis.of(RunReader.read(STORED.resolve("study")));
+
+        String console = Summary.ending(analysis, Report.write(analysis, folder)).replaceAll("\\s+", " ");
+
+        assertThat(console).containsSubsequence("OpenBao on PostgreSQL: Cut of the link eu-west-1–us-east-1: down for",
+                "Cause: Commits waited for a replica", "wal_sender_timeout", "Price: ", "missed faults first: longhaul",
+                " -Dadd=", " -Dbaseline=");
     }
 
     @ParameterizedTest

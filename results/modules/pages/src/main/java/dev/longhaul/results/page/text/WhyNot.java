@@ -21,10 +21,9 @@ import java.util.stream.Stream;
  * A candidate's worst missed outage, for a reader who knows no trial or property. The first three are phrases for a
  * table, without a period.
  *
- * @param price sentences; empty without a cure
  * @param explained whether any cause is known
  */
-public record WhyNot(String fault, String cause, String cure, String price, boolean explained) {
+public record WhyNot(String fault, String cause, String cure, boolean explained) {
     /** Returns nothing unless an outage missed the RTO, or lasted until the heal. */
     public static Optional<WhyNot> of(Facts facts, Cell cell) {
         Run run = facts.analysis.run();
@@ -40,15 +39,11 @@ public record WhyNot(String fault, String cause, String cure, String price, bool
                 .orElseGet(() -> facts.kind(worst.kind(), cell));
         String down = new TimelineText(facts, cell).partial(worst.time()).isPresent() ? "partly down" : "down";
         return Optional.of(new WhyNot(Words.sentence(fault) + ": " + down + " for " + Words.longest(worst.time()),
-                causes(why), CureText.brief(cure), CureText.price(cure), !why.causes().isEmpty()));
+                causes(why), CureText.brief(cure), !why.causes().isEmpty()));
     }
 
     private static String causes(Explanation outage) {
         Stream<OutageCause> all = Stream.concat(Stream.of(outage.cause()), outage.causes().stream().map(Phase::cause));
         return all.distinct().map(CauseText::label).collect(Collectors.joining(". "));
-    }
-
-    public String line() {
-        return fault + ". " + cause + ". Cure: " + cure + ".";
     }
 }
