@@ -139,7 +139,14 @@ class SettingChoicesTest {
     }
 
     @Test
-    void aValueThatADescriptorHasRemovedIsNotListed() {
+    void aValueThatADescriptorHasRemovedIsNotListed() throws IOException {
+        Files.writeString(folder.resolve("mine.yaml"), """
+                like: openbao-patroni
+                title: Mine
+                change: [{from: 'storage "postgresql"', to: 'storage "cockroachdb"'}]
+                """);
+
+        assertThat(changed(candidate("mine.yaml"))).doesNotContainKey("openbao.max_idle_connections");
         assertThat(changed(candidate("openbao-standby-reads"))).doesNotContainKey("openbao.disable_standby_reads");
     }
 

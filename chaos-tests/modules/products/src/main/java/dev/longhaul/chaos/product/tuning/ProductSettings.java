@@ -57,8 +57,12 @@ public record ProductSettings(List<SettingPlace> places, Map<String, Choice> cho
     public ProductSettings with(List<StatedSetting> entries, List<String> timingNames) {
         Map<String, Choice> all = new LinkedHashMap<>(chosen);
         Map<String, StatedSetting> seen = new LinkedHashMap<>();
+        SettingNames names = new SettingNames(places, timingNames);
         for (StatedSetting entry : entries) {
-            SettingNames.Found found = new SettingNames(places, timingNames).find(entry);
+            if (names.isObsolete(entry)) {
+                continue;
+            }
+            SettingNames.Found found = names.find(entry);
             StatedSetting earlier = seen.put(found.key(), entry);
             // A descriptor's entries are merged with those that it inherits, and its own come last.
             if (earlier != null && entry.source() == Setting.Source.STUDY) {

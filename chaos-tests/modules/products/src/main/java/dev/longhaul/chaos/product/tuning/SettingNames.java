@@ -24,6 +24,13 @@ record SettingNames(List<SettingPlace> places, List<String> timing) {
         }
     }
 
+    /** Whether an entry only explains a setting that a derived descriptor's files can no longer have. */
+    boolean isObsolete(StatedSetting entry) {
+        boolean declared = places.stream().flatMap(place -> place.list().settings().stream())
+                .anyMatch(setting -> setting.name().equals(entry.key()));
+        return entry.value().isEmpty() && declared && known(places, entry.key()).isEmpty();
+    }
+
     Found find(StatedSetting entry) {
         if (places.isEmpty()) {
             throw entry.error("the descriptor does not say where its processes take settings"

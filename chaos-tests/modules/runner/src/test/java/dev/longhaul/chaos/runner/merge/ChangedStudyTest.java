@@ -113,6 +113,9 @@ class ChangedStudyTest {
     @CsvSource(delimiter = '|', value = {"stretched | stretched-tuned", "stretched | two-region-database",
             "etcd | {system: etcd, timeouts: 3000-6000/300}", "etcd | {system: etcd, sysctls: {tcp_retries2: 5}}",
             "etcd | {system: etcd, nodes: [1, 1, 2]}", "openbao | {system: openbao, version: 2.6.2}",
+            "etcd | {system: etcd, settings: {pre-vote: false}}",
+            "{system: patroni, settings: {wal_sender_timeout: 5s}}"
+                    + " | {system: patroni, settings: {wal_sender_timeout: 6s}}",
             "patroni | {system: patroni, version: {etcd: 3.5.21}}",
             "patroni | {system: patroni, sites: {etcd: [1, 1, 2]}}",
             "{system: patroni, sites: {etcd: [1, 2, 2]}} | {system: patroni, sites: {etcd: [1, 1, 2]}}",
