@@ -39,7 +39,7 @@ import org.junit.jupiter.api.Test;
  */
 class CauseCalibrationTest {
     private static final long SECOND = Plant.SECOND;
-    /** A phase can be longer than its cause by the time that a client needs to notice a recovery. */
+    /** A phase can outlast its cause until the next probe is due, and by this long for that probe's answer. */
     private static final long TOLERANCE = 2 * SECOND;
     private static final Map<String, String> PROPERTIES = Map.of("objective.rto", "25s", "objective.load", "1",
             "watch", "1s");
@@ -58,7 +58,7 @@ class CauseCalibrationTest {
             found.phases().stream().filter(Phase::known)
                     .forEach(phase -> stated.merge(Flaw.valueOf(phase.cause().name()), phase.nanos(), Long::sum));
             stated.forEach((flaw, nanos) -> {
-                if (!real.containsKey(flaw) || nanos > real.get(flaw) + TOLERANCE) {
+                if (!real.containsKey(flaw) || nanos > real.get(flaw) + SECOND / plan.probeRate() + TOLERANCE) {
                     mistakes.add(flaw + " lasted " + real.getOrDefault(flaw, 0L) / 1e9 + " s");
                 }
             });

@@ -166,8 +166,8 @@ public final class Explanations {
             Episode episode = episode(trial, interval, answers, wait);
             Phases ofSite = new Phases(episode);
             for (Phase phase : Stream.concat(ofSite.hidden().stream(), ofSite.inOrder().stream()).toList()) {
-                boolean endless = phase.untilHeal() && phase.nanos() > episode.resolution();
-                if (phase.known() && (endless || phase.nanos() >= notable)) {
+                boolean resolved = phase.known() && phase.nanos() > episode.resolution();
+                if (resolved && (phase.untilHeal() || phase.nanos() >= notable)) {
                     found = found.with(phase);
                 }
             }

@@ -31,6 +31,8 @@ final class Layers {
     final List<Layer> all;
     /** Whether Longhaul knows the system only by its services, and so neither its timeouts nor its dependencies. */
     final boolean opaque;
+    /** Whether the faults name the supporting processes that they hit. Runs without roles do not. */
+    final boolean faultsNameProcesses;
     /** The database below the nodes that was the primary when each trial began. */
     final Optional<ServiceInstance> primary;
 
@@ -42,6 +44,7 @@ final class Layers {
         opaque = run.has(cell, SystemTrait.HIDDEN_ELECTIONS);
         List<RoleRecord> declared = run.system(cell).map(SystemRecord::roles).orElse(List.of());
         List<RoleRecord> roles = declared.isEmpty() ? RoleRecord.byKind(processes, !run.leaderless(cell)) : declared;
+        faultsNameProcesses = !declared.isEmpty();
         boolean alone = run.system(cell).map(SystemRecord::alone).orElse(false);
         all = opaque ? ofServices(roles) : ofKinds(roles, !alone, !run.leaderless(cell));
         primary = processes.stream().filter(process -> isPlacedPrimary(process, roles)).findFirst();

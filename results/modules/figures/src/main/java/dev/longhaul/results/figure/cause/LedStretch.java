@@ -96,9 +96,12 @@ final class LedStretch {
 
     private List<Phase> ofClients(Stretch stretch) {
         Span span = stretch.span();
-        long answered = answers.served(sinceFault()).filter(this::isOwn).mapToLong(Request::end)
-                .filter(span::contains).min().orElse(span.to());
+        Optional<Request> answer = answers.served(sinceFault()).filter(this::isOwn)
+                .filter(request -> span.contains(request.end())).min(Comparator.comparingLong(Request::end));
         boolean queued = waitsKeptGrowing();
+        // A request that waits in the leader's queue has found its route.
+        long answered = answer.map(request -> queued ? Math.max(span.from(), request.due()) : request.end())
+                .orElse(span.to());
         if (!queued && answered >= span.to() - episode.resolution()) {
             return List.of(ofRoute(stretch, true));
         }

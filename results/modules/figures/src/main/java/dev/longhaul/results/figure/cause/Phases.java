@@ -89,7 +89,8 @@ final class Phases {
         Optional<Tenure> tenure = stretch.state() == State.LEADERLESS
                 ? cluster.tenureBefore(stretch.span().to())
                 : stretch.leader();
-        if (tenure.isPresent() && isBrief(tenure.get())) {
+        boolean endsInOutage = tenure.isPresent() && tenure.get().span().to() <= episode.span().to();
+        if (endsInOutage && isBrief(tenure.get())) {
             return List.of(ofBriefTenure(stretch, tenure.get()));
         }
         return switch (stretch.state()) {

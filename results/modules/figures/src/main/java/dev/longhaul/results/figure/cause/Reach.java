@@ -56,7 +56,7 @@ final class Reach {
 
     /** Older runs do not list the supporting processes that went with a whole site. */
     private boolean isHit(ServiceInstance process, FaultRecord fault) {
-        boolean withItsSite = process.isSupporting() && fault.services().isEmpty()
+        boolean withItsSite = process.isSupporting() && !layers.faultsNameProcesses && fault.services().isEmpty()
                 && fault.cutsOff(process.region(), layers.topology.nodes());
         return process.isHitBy(fault) || withItsSite;
     }
