@@ -82,6 +82,14 @@ class ExplanationsTest {
     }
 
     @Test
+    void slowHealthChecksOutlastTheElection() throws IOException {
+        Explanation found = explain(RunReader.read(RUNS.resolve("slow-checks")), "t1");
+
+        assertThat(found.causes()).extracting(Phase::cause).containsExactly(STALE_ROUTE, ELECTION);
+        assertThat(found.main().nanos()).as("two checks, 15 s apart").isBetween(15 * SECOND, 31 * SECOND);
+    }
+
+    @Test
     void theStagesOfAnElectionAddUpToTheOutage() {
         Explanation found = explain(study, RAFT_KILL);
 
