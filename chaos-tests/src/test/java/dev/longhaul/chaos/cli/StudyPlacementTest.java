@@ -34,12 +34,14 @@ class StudyPlacementTest {
             clients: [A, B]
             roundTrips: {A: {B: 6, C: 38}, B: {C: 38}}
             """;
-    private static final String DATABASE = "two-region-database";
+    private static final String DATABASE = "pair.yaml";
 
     @TempDir
     private Path folder;
 
     private RunConfig study(String topology, String candidate) throws IOException {
+        Files.writeString(folder.resolve(DATABASE),
+                "{title: Only etcd in the third site, system: two-region-database, sites: {openbao: [1, 2]}}");
         Path file = Files.writeString(folder.resolve("study.yaml"),
                 "title: Sites\ntopology:\n" + topology.indent(2) + "candidates:\n  Ours: " + candidate + "\n");
         return RunProperties.ofCommandLine(Map.of()).scenario(file, 1);

@@ -9,26 +9,17 @@ import dev.longhaul.chaos.fault.Target;
 import dev.longhaul.chaos.input.schedule.FaultLine;
 import dev.longhaul.chaos.input.schedule.Placement;
 import dev.longhaul.chaos.product.cluster.DescribedSystem;
-import dev.longhaul.chaos.product.descriptor.ConfigurationFile;
-import dev.longhaul.chaos.product.descriptor.SystemDescriptor;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.ServiceInstance;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.function.Function;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class SupportingTargetsTest {
     private static final World TOPOLOGY = World.load("us-eu-ap");
@@ -54,35 +45,6 @@ class SupportingTargetsTest {
                 "service etcd-1", "service etcd-2", "service etcd-3", "service patroni-1", "service patroni-2",
                 "service patroni-3", "service haproxy-1", "service haproxy-2", "service haproxy-3");
         assertThat(all.get(4)).isEqualTo(new ServiceInstance("etcd-2", "etcd", "eu-west-1", OptionalInt.empty()));
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"us-eu-ap", "three-az"})
-    void theTwoRegionDeploymentHasOnlyEtcdInTheThird(String name) {
-        World topology = World.load(name);
-        SystemChoice deployment = OptionChoices.of(List.of("two-region-database")).get(0);
-
-        assertThat(deployment.instances(deployment.place(topology))).hasSize(9)
-                .filteredOn(one -> one.region().equals(topology.nodes().get(2))).extracting(ServiceInstance::name)
-                .containsExactly("etcd-3");
-        assertThat(Quorums.warnings(List.of(deployment), List.of(topology))).isEmpty();
-    }
-
-    @Test
-    void thatDeploymentHasBarbicansPatroniAndHaproxySettings() throws IOException {
-        SystemChoice deployment = OptionChoices.of(List.of("two-region-database")).get(0);
-        SystemDescriptor own = deployment.described().orElseThrow().descriptor();
-        ConfigurationFile barbican = ConfigurationFile.read(Path.of("compose/barbican/patroni.yml"));
-        Function<String, List<String>> proxy = text -> Pattern
-                .compile("\\b(retries|timeout \\w+|inter|fall|rise) \\d\\w*")
-                .matcher(text).results().map(MatchResult::group).sorted().toList();
-
-        assertThat(deployment.timeouts()).containsExactly(barbican.timeouts());
-        assertThat(barbican.reading().others()
-                .differences(Differences.tested(barbican.reading(), deployment).orElseThrow(), ""))
-                .allMatch(difference -> difference.startsWith("wal_keep_size "));
-        assertThat(proxy.apply(own.processes().get(3).files().get("/haproxy.cfg").text())).hasSize(7)
-                .isEqualTo(proxy.apply(Files.readString(Path.of("compose/barbican/haproxy.cfg"))));
     }
 
     @Test

@@ -57,6 +57,12 @@ class RecordedNetworkTest {
         return folder.resolve("run");
     }
 
+    /** Returns the file of a deployment that has only an etcd member in the third site. */
+    private String tieBreaker() throws IOException {
+        return Files.writeString(folder.resolve("pair.yaml"),
+                "{title: Pair, system: two-region-database, sites: {openbao: [1, 2]}}").toString();
+    }
+
     private static SystemRecord record(SystemChoice system, RunConfig config) {
         List<CompanionRecord> companions = system.companions(config.worlds());
         return new SystemRecord(system.name(), system.name(), "1", "MIT", IMAGES, "", system.middle(), false,
@@ -79,19 +85,19 @@ class RecordedNetworkTest {
 
     @Test
     void theLinksOfASiteWithoutANodeAreListedWithTheirLoss() throws IOException {
-        assertThat(page(write("two-region-database"))).contains("dc1 to dc2: 6 ms, no loss",
+        assertThat(page(write(tieBreaker()))).contains("dc1 to dc2: 6 ms, no loss",
                 "dc1 to site3: 38 ms, 1% loss per round trip", "dc2 to site3: 40 ms, no loss");
     }
 
     @Test
     void anOlderRunSaysThatItLacksThem() throws IOException {
-        assertThat(page(older(write("two-region-database")))).contains("dc1 to dc2: 6 ms, no loss",
+        assertThat(page(older(write(tieBreaker())))).contains("dc1 to dc2: 6 ms, no loss",
                 "dc1 to site3: not recorded");
     }
 
     @Test
     void anOlderRunTakesThemFromAnotherDeployment() throws IOException {
-        assertThat(page(older(write("two-region-database,stretched")))).doesNotContain("site3: not recorded")
+        assertThat(page(older(write(tieBreaker() + ",stretched")))).doesNotContain("site3: not recorded")
                 .containsPattern("(?s)(dc1 to site3: 38 ms, 1% loss.*){2}");
     }
 

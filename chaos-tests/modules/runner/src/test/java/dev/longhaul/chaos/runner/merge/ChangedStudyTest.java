@@ -133,6 +133,20 @@ class ChangedStudyTest {
     }
 
     @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {"strict-database | system: openbao-patroni-strict",
+            "two-region-database | system: openbao-patroni-tuned, timeouts: ttl=20+loop_wait=4+retry_timeout=8,"
+                    + " nodes: [1, 2]"})
+    void aShippedDeploymentIsKeptApartFromItsReleasedForm(String name, String released) throws IOException {
+        write("released.yaml", "{title: Released, " + released + "}");
+        run(STUDY.formatted("released.yaml"));
+
+        run(STUDY.formatted(name));
+
+        assertThat(pooled).containsExactly("kept");
+        assertThat(systems()).containsExactly("kept", "mine", CHANGED);
+    }
+
+    @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
             "mine.yaml | {like: etcd, title: Mine, version: '1'} | {like: etcd, title: Mine, version: '2'}",
             "mine.hcl | storage \"raft\" { performance_multiplier = 1 }"
