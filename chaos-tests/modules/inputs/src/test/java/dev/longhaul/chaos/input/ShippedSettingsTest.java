@@ -32,8 +32,7 @@ class ShippedSettingsTest {
     private static final Pattern QUOTED = Pattern.compile("(?m)^\\| \\[[^]]+]\\((\\S+)\\) \\| `([^`]+)` \\|");
 
     /** @param base the system or deployment that it builds on, or empty */
-    private record Shipped(String base, List<Setting> settings) {
-    }
+    private record Shipped(String base, List<Setting> settings) {}
 
     private final Map<String, Shipped> shipped = shipped();
 
