@@ -69,6 +69,15 @@ class AdviseCureTest {
     }
 
     @Test
+    void aStudyGetsPatronisAdviceAlthoughOpenBaoHasANonVoter() throws IOException {
+        Files.writeString(folder.resolve("sites.yaml"), SITES + SILENCES.formatted("12s"));
+
+        study("two-region-database");
+
+        assertThat(printed).singleElement().asString().contains("retry_timeout");
+    }
+
+    @Test
     void bothCureTheDefaultWalSenderTimeout() throws IOException {
         String console = advise("patroni.yml", PATRONI.formatted("synchronous_mode: true"), SITES);
 

@@ -67,11 +67,19 @@ record TopologyAdvice(World given, World world, boolean example, List<NodeRole> 
         }
         SystemDescriptor system = DescribedSystem.load(settings.system()).descriptor();
         try {
-            World placed = SitePlan.NONE.place(system, system.name(), topology);
+            World placed = SitePlan.NONE.place(system, system.name(), withoutOthersNonVoters(system, topology));
             return placed.withProcesses(topology.name(), placed.processes());
         } catch (IllegalArgumentException impossible) {
             throw new BadChoice("regions", topology.name(), impossible.getMessage());
         }
+    }
+
+    /** If a product without non-voters has its own sites, the topology's are another's, such as OpenBao on Patroni. */
+    private static World withoutOthersNonVoters(SystemDescriptor system, World topology) {
+        if (system.nodeRoles().containsKey(NodeRole.NON_VOTER) || !topology.processes().has(system.nodes().name())) {
+            return topology;
+        }
+        return topology.withRoles(topology.roles().stream().map(role -> role.votes() ? role : NodeRole.VOTER).toList());
     }
 
     private static Simulation simulate(AdviceRequest request, World world, Effort effort) {
