@@ -201,7 +201,7 @@ class CutLinksCalibrationTest {
                 .containsExactly(List.of("eu-west-1"), List.of("ap-northeast-1"), List.of());
         assertThat(folder.resolve("report.html")).content().contains("had all 13 faults",
                 "could not write until the heal");
-        assertThat(page()).contains("after the partition of the link us-east").doesNotContain("probes only");
+        assertThat(page()).contains("Cut of the link", "No path to the leader").doesNotContain("probes only");
     }
 
     @Test

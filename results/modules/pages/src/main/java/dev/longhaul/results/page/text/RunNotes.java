@@ -167,7 +167,10 @@ public final class RunNotes {
         }
         ImitatedTimers.meaning(run).ifPresent(note -> top.warning(Prose.of(note)));
         if (LinkNotes.warning(run).isPresent()) {
-            top.warning(Prose.of("This run’s links were TCP proxies. " + LinkNotes.PROXY_EFFECTS));
+            String links = LinkNotes.fallback(run).isPresent()
+                    ? "This run uses the embedded proxy, because packet links are unavailable. "
+                    : "This run sets sysctls, but uses a proxy. ";
+            top.warning(Prose.of(links + LinkNotes.PROXY_EFFECTS));
         }
     }
 
