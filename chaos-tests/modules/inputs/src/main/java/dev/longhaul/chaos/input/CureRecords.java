@@ -6,6 +6,7 @@ import dev.longhaul.chaos.product.tuning.StatedSetting;
 import dev.longhaul.regions.ProcessSites;
 import dev.longhaul.regions.SpareSites;
 import dev.longhaul.regions.World;
+import dev.longhaul.results.page.document.StudyYaml;
 import dev.longhaul.results.page.text.StudyLines;
 import dev.longhaul.results.record.ServiceInstance;
 import dev.longhaul.results.record.Timeouts;
@@ -91,7 +92,7 @@ public final class CureRecords {
 
     private static String yaml(Yaml value) {
         return switch (value) {
-            case Yaml.Scalar scalar -> StudyLines.scalar(scalar.text());
+            case Yaml.Scalar scalar -> StudyYaml.scalar(scalar.text());
             case Yaml.Sequence list -> StudyLines.sequence(list.items(), CureRecords::yaml);
             case Yaml.Mapping mapping -> StudyLines.mapping(mapping.fields(), CureRecords::yaml);
         };

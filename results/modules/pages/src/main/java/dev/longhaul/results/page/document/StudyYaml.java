@@ -8,7 +8,9 @@ import java.util.stream.Collectors;
 /** Writes a study as people write one: short lists and mappings on one line, and quotes only where YAML needs them. */
 public final class StudyYaml {
     private static final int WIDTH = 100;
-    private static final Pattern PLAIN = Pattern.compile("(?!(?i:null)$)[\\w/][\\w./%+()-]*( [\\w./%+()-]+)*");
+    private static final String WORD = "[\\p{L}\\p{N}_./%+=()-]+";
+    private static final Pattern PLAIN = Pattern
+            .compile("(?!(?i:null)$)(?=[\\p{L}\\p{N}_./])" + WORD + "( " + WORD + ")*");
 
     private StudyYaml() {
     }
@@ -51,7 +53,8 @@ public final class StudyYaml {
         return scalar(value.asText());
     }
 
-    private static String scalar(String text) {
+    /** Returns text as a YAML value that is safe within braces and brackets too. */
+    public static String scalar(String text) {
         if (PLAIN.matcher(text).matches()) {
             return text;
         }

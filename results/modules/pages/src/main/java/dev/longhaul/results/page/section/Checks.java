@@ -14,6 +14,7 @@ import dev.longhaul.results.figure.statistics.Numbers;
 import dev.longhaul.results.figure.statistics.Sample;
 import dev.longhaul.results.figure.trial.ClientView;
 import dev.longhaul.results.figure.trial.TrialResult;
+import dev.longhaul.results.page.document.StudyYaml;
 import dev.longhaul.results.page.document.Words;
 import dev.longhaul.results.page.text.CureText;
 import dev.longhaul.results.page.text.DeadPod;
@@ -111,7 +112,7 @@ final class Checks {
         all.add(advised.isEmpty()
                 ? check
                 : check.found("Other timeouts suit these sites", CureText.advice(advised),
-                        "Test the candidate with “settings: " + StudyLines.mapping(advised, StudyLines::scalar)
+                        "Test the candidate with “settings: " + StudyLines.mapping(advised, StudyYaml::scalar)
                                 + "”. “longhaul advise” gives the reason and the price."));
     }
 

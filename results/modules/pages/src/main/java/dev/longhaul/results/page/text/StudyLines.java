@@ -1,6 +1,6 @@
 package dev.longhaul.results.page.text;
 
-import com.fasterxml.jackson.databind.node.TextNode;
+import dev.longhaul.results.page.document.StudyYaml;
 import dev.longhaul.results.record.cure.StudyEntry;
 import dev.longhaul.results.verdict.Cure;
 import java.util.ArrayList;
@@ -22,29 +22,22 @@ public final class StudyLines {
             change.cure().settings().forEach((name, value) -> {
                 // The study may name the setting with its process.
                 settings.keySet().removeIf(own -> own.endsWith("." + name));
-                settings.put(name, scalar(value));
+                settings.put(name, StudyYaml.scalar(value));
             });
         }
         Map<String, List<String>> sites = new LinkedHashMap<>(entry.sites());
         cure.only(Cure.Sites.class).forEach(
                 change -> sites.put(change.process().isEmpty() ? entry.nodes() : change.process(), change.sites()));
 
-        List<String> lines = new ArrayList<>(List.of("  " + scalar(entry.name()) + ":"));
+        List<String> lines = new ArrayList<>(List.of("  " + StudyYaml.scalar(entry.name()) + ":"));
         entry.keys().forEach((key, value) -> lines.add("    " + key + ": " + value));
         if (!settings.isEmpty()) {
             lines.add("    settings: " + mapping(settings, Function.identity()));
         }
         if (!sites.isEmpty()) {
-            lines.add("    sites: " + mapping(sites, all -> sequence(all, StudyLines::scalar)));
+            lines.add("    sites: " + mapping(sites, all -> sequence(all, StudyYaml::scalar)));
         }
         return String.join("\n", lines);
-    }
-
-    /** Returns text as a YAML value that is safe within braces and brackets too. */
-    public static String scalar(String text) {
-        boolean plain = text.matches("[\\p{L}\\p{N}_./]([\\p{L}\\p{N}_./()=+ -]*[\\p{L}\\p{N}_./)])?")
-                && !text.equalsIgnoreCase("null");
-        return plain ? text : TextNode.valueOf(text).toString();
     }
 
     public static <T> String sequence(List<T> items, Function<T, String> written) {
@@ -52,7 +45,7 @@ public final class StudyLines {
     }
 
     public static <T> String mapping(Map<String, T> entries, Function<T, String> written) {
-        return entries.entrySet().stream().map(one -> scalar(one.getKey()) + ": " + written.apply(one.getValue()))
+        return entries.entrySet().stream().map(one -> StudyYaml.scalar(one.getKey()) + ": " + written.apply(one.getValue()))
                 .collect(Collectors.joining(", ", "{", "}"));
     }
 }
