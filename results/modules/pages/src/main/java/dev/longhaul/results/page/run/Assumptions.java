@@ -80,7 +80,7 @@ record Assumptions(Candidates candidates) {
         Cell cell = product.cell();
         if (!run.settings(cell).isEmpty()) {
             return run.settings(cell).stream().anyMatch(Assumptions::isCondition)
-                    ? " (not the vendor’s defaults)."
+                    ? " (changed from the defaults)."
                     : ".";
         }
         boolean described = !run.existingCluster(cell) && !run.has(cell, SystemTrait.OWN_TIMEOUTS);

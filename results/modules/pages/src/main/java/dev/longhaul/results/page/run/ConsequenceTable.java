@@ -65,8 +65,8 @@ record ConsequenceTable(Facts facts, List<Product> products) {
             blindSpots.addAll(year.blindSpots());
         }
         if (!blindSpots.isEmpty()) {
-            String example = Set.copyOf(blindSpots).size() > 1 ? "for example " : "";
-            notes.add("“Over” is a lower bound, " + example + "because " + blindSpots.getFirst() + ".");
+            String example = Set.copyOf(blindSpots).size() > 1 ? "for example, " : "";
+            notes.add("“Over” is a lower bound, for lack of data: " + example + blindSpots.getFirst() + ".");
         }
         section.grid(grid).note(String.join(" ", notes).strip());
     }
@@ -108,7 +108,7 @@ record ConsequenceTable(Facts facts, List<Product> products) {
                     : "lacks a test of disturbances");
         }
         if (elections.beyond() && elections.low() < FEWEST_ELECTIONS) {
-            return Value.missing(NO_FORECAST).note(year.blindSpots().getFirst());
+            return Value.missing(NO_FORECAST).note("lacks data");
         }
         boolean rare = elections.value() > 0 && elections.value() < FEWEST_ELECTIONS;
         return Value.of(rare ? "under " + FEWEST_ELECTIONS : amount(elections, Numbers::rough))
