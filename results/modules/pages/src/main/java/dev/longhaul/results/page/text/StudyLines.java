@@ -45,7 +45,8 @@ public final class StudyLines {
     }
 
     public static <T> String mapping(Map<String, T> entries, Function<T, String> written) {
-        return entries.entrySet().stream().map(one -> StudyYaml.scalar(one.getKey()) + ": " + written.apply(one.getValue()))
+        return entries.entrySet().stream()
+                .map(one -> StudyYaml.scalar(one.getKey()) + ": " + written.apply(one.getValue()))
                 .collect(Collectors.joining(", ", "{", "}"));
     }
 }
