@@ -287,8 +287,9 @@ class InstallationRunTest {
     @ParameterizedTest
     @CsvSource({"patroni, database", "postgres-standby, password", "./of-the-page.yaml, password"})
     void databasesAreAskedInSqlWithThePasswordOfTheEnvironment(String like, String secret) throws IOException {
+        String page = Files.readString(Path.of("../docs/reference/descriptor.md"));
         Files.writeString(folder.resolve("of-the-page.yaml"),
-                Files.readString(Path.of("../docs/reference/descriptor.md")).split("```yaml\n")[3].split("```")[0]);
+                page.substring(page.indexOf("title: A replicated database")).split("```")[0]);
         try (StandingDatabases databases = new StandingDatabases(folder)) {
             Path file = Files.writeString(folder.resolve("trial.yaml"), """
                     like: %s
