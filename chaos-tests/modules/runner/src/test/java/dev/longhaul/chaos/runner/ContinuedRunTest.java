@@ -9,6 +9,7 @@ import dev.longhaul.chaos.input.Study;
 import dev.longhaul.chaos.plan.Plan;
 import dev.longhaul.chaos.runner.Experiment.Finished;
 import dev.longhaul.chaos.runner.merge.EarlierTrials;
+import dev.longhaul.chaos.runner.merge.Restamped;
 import dev.longhaul.chaos.scheduler.Capacity;
 import dev.longhaul.chaos.scheduler.Configuration;
 import dev.longhaul.chaos.trial.TrialType.Stage;
@@ -101,19 +102,42 @@ class ContinuedRunTest {
                         "timers-of-etcd");
     }
 
+    private Path publishedStudy() throws Exception {
+        Path stored = Files.createDirectory(runs.resolve("stored"));
+        assertThat(new ProcessBuilder("tar", "-xf", "../results/example/study/run.tar.xz", "-C", stored.toString())
+                .start().waitFor()).isZero();
+        return stored.resolve("run");
+    }
+
+    /** Returns the example study, with the two OpenBao nodes that its PostgreSQL candidate had when it was published. */
+    private RunConfig exampleAddedTo(Path earlier) throws IOException {
+        String text = Study.example().replace(": two-region-database",
+                ": {system: two-region-database, sites: {openbao: [1, 2]}}");
+        Path study = Files.writeString(runs.resolve("study.yaml"), text);
+        return new RunProperties(Map.of("study", study.toString(), "add", earlier.toString())).decision(1);
+    }
+
+    private static StartingPoint startOf(RunConfig config) {
+        return StartingPoint.of(config, Plan.of(config), new Capacity(1.4, 8, false),
+                config.find(Settings.ADD).map(EarlierTrials::read), List.of());
+    }
+
+    @Tag("long")
+    @Test
+    void aStudyWhoseClientsTookNoDetoursRunsInFull() throws Exception {
+        assertThat(startOf(exampleAddedTo(publishedStudy())).continues()).isFalse();
+    }
+
     /** The stored study also predates the cuts of two links of each cluster. */
     @Tag("long")
     @Test
     void aStudyThatReachedItsDeadlinePlansOnlyItsMissingTrialsAtItsEarlierLoad() throws Exception {
-        Path stored = Files.createDirectory(runs.resolve("stored"));
-        assertThat(new ProcessBuilder("tar", "-xf", "../results/example/study/run.tar.xz", "-C", stored.toString())
-                .start().waitFor()).isZero();
-        Path study = Files.writeString(runs.resolve("study.yaml"), Study.example());
-        RunConfig config = new RunProperties(Map.of("study", study.toString(), "add", stored.resolve("run").toString()))
-                .decision(1);
+        Path published = publishedStudy();
+        Path stored = runs.resolve("today");
+        Restamped.copy(published, stored, exampleAddedTo(published));
+        RunConfig config = exampleAddedTo(stored);
 
-        StartingPoint start = StartingPoint.of(config, Plan.of(config), new Capacity(1.4, 8, false),
-                config.find(Settings.ADD).map(EarlierTrials::read), List.of());
+        StartingPoint start = startOf(config);
 
         List<Configuration> candidates = start.scheduler().race().configurations();
         assertThat(start.trials(candidates.get(1))).isEqualTo(Map.of(TrialKind.KILL, 5, TrialKind.CUT_OFF, 3,
