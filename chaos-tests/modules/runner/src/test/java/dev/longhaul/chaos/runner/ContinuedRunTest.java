@@ -109,7 +109,7 @@ class ContinuedRunTest {
         return stored.resolve("run");
     }
 
-    /** Returns the example study, with the two OpenBao nodes that its PostgreSQL candidate had when it was published. */
+    /** Returns the example study, with the two OpenBao nodes that its PostgreSQL candidate had in that run. */
     private RunConfig exampleAddedTo(Path earlier) throws IOException {
         String text = Study.example().replace(": two-region-database",
                 ": {system: two-region-database, sites: {openbao: [1, 2]}}");
