@@ -55,7 +55,7 @@ class PublishedExampleTest {
         String page = Files.readString(EXAMPLE.resolve(PageFiles.DECISION));
 
         assertTrue(page.contains("at 6.6/s; link"), "beside Barbican's worst outage");
-        assertTrue(page.substring(page.indexOf("What fails")).contains("faults ran at 6.6/s"), "in the grid");
+        assertTrue(page.substring(page.indexOf("What fails")).contains("faults ran at a load of 6.6/s"), "in the grid");
     }
 
     @Test

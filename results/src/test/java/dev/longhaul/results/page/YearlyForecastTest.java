@@ -57,7 +57,7 @@ class YearlyForecastTest {
 
         // 4 × 3 s + 0.5 × 8 s
         assertThat(firstScreen(page(exposed(run, List.of(), KILLS, LOSSES)))).contains(
-                "No forecast lacks rates of disturbances 16 s without disturbances",
+                "No forecast for lack of rates of disturbances 16 s without disturbances",
                 "covers only 4 leader kills and 0.5 site losses a year (partly assumed).");
     }
 
@@ -66,7 +66,7 @@ class YearlyForecastTest {
         assertThat(firstScreen(page(exposed(kills().run(), List.of(), KILLS, LOSSES))))
                 .contains("12 s without site losses and disturbances");
         assertThat(firstScreen(page(exposed(kills().run(), List.of(), LOSSES))))
-                .contains("No forecast lacks tests of site losses", "(measured)");
+                .contains("No forecast for lack of tests of site losses", "(measured)");
     }
 
     @Test
@@ -83,7 +83,8 @@ class YearlyForecastTest {
         assertThat(firstScreen(page(run)))
                 .contains("No forecast of downtime a year without your sites’ failure rates.");
         assertThat(firstScreen(page(exposed(run, silences(run, 1))))).contains(
-                "No forecast lacks a test of disturbances No forecast lacks rates of failures", "at assumed rates");
+                "No forecast for lack of a test of disturbances No forecast for lack of rates of failures",
+                "at assumed rates");
     }
 
     @Test

@@ -29,7 +29,8 @@ record AcceptanceTerms(Product product, Optional<StoredStudy> study) {
             terms.put("Proof", Prose.of("The annex ").link(PageFiles.ACCEPTANCE, PageFiles.ACCEPTANCE)
                     .text(" repeats these tests, and must pass."));
         }
-        section.heading("Contract terms for " + product.name() + ", as configured above").statements(terms);
+        section.heading("Contract terms for " + product.name() + ", under the conditions on page 1")
+                .statements(terms);
     }
 
     private String faults() {

@@ -81,8 +81,14 @@ record CandidateColumns(Facts facts, List<Product> products) {
     }
 
     /** An outage at a lower load may be shorter than at the stated one. */
-    static Optional<String> lowerLoad(Facts facts, Product product) {
+    private static Optional<String> lowerLoad(Facts facts, Product product) {
         return TestedLoad.belowStated(facts.analysis.run(), product.cell()).map(load -> "at " + rate(load.rate()));
+    }
+
+    /** Returns a note on the load of the faults, or nothing if that was the stated one. */
+    static String loadOfFaults(Facts facts, Product product) {
+        return TestedLoad.belowStated(facts.analysis.run(), product.cell())
+                .map(load -> "faults ran at a load of " + rate(load.rate())).orElse("");
     }
 
     private Answer typicalDowntime(Product product) {
@@ -130,7 +136,7 @@ record CandidateColumns(Facts facts, List<Product> products) {
         if (load.isEmpty()) {
             return Answer.missing(Answer.NOT_MEASURED);
         }
-        String faults = lowerLoad(facts, product).map(at -> "faults ran " + at).orElse("");
+        String faults = loadOfFaults(facts, product);
         if (!load.get().missed()) {
             return load.get().met() ? Answer.of("Yes") : Answer.missing("Unknown").brief(faults);
         }

@@ -104,11 +104,11 @@ record ConsequenceTable(Facts facts, List<Product> products) {
         Estimate elections = year.elections();
         if (!elections.measured()) {
             return Value.missing(NO_FORECAST).note(topology(product).disturbances().isEmpty()
-                    ? "lacks rates of disturbances"
-                    : "lacks a test of disturbances");
+                    ? "for lack of rates of disturbances"
+                    : "for lack of a test of disturbances");
         }
         if (elections.beyond() && elections.low() < FEWEST_ELECTIONS) {
-            return Value.missing(NO_FORECAST).note("lacks data");
+            return Value.missing(NO_FORECAST).note("for lack of data");
         }
         boolean rare = elections.value() > 0 && elections.value() < FEWEST_ELECTIONS;
         return Value.of(rare ? "under " + FEWEST_ELECTIONS : amount(elections, Numbers::rough))
@@ -123,8 +123,8 @@ record ConsequenceTable(Facts facts, List<Product> products) {
         year.missingFailures().forEach(kind -> lacking.add(name(kind, true)));
         if (!year.downtime().measured()) {
             return Value.missing(NO_FORECAST).note(topology(product).failures().isEmpty()
-                    ? "lacks rates of failures"
-                    : "lacks tests of " + Words.list(lacking));
+                    ? "for lack of rates of failures"
+                    : "for lack of tests of " + Words.list(lacking));
         }
         if (!year.coversDisturbances()) {
             lacking.add("disturbances");

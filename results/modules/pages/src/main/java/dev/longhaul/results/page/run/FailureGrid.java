@@ -93,7 +93,7 @@ final class FailureGrid {
 
     private Value head(Product product) {
         return Value.of(product.name())
-                .note(CandidateColumns.lowerLoad(facts, product).map(at -> "faults ran " + at).orElse(""));
+                .note(CandidateColumns.loadOfFaults(facts, product));
     }
 
     private List<FailedPart> rows(List<Failures> failures) {

@@ -45,7 +45,9 @@ public record VendorLimit(double rtt, String label, String explanation, String s
         }
         return Optional.of("The RTT of " + Numbers.duration(rtt) + " between nodes exceeds " + limit.label + ", "
                 + Numbers.significant(limit.rtt) + " ms."
-                + (product.group(1).equals("openbao") ? " OpenBao, its fork, has no known limit." : ""));
+                + (product.group(1).equals("openbao")
+                        ? " OpenBao, its fork, has no known limit, so ask for written support."
+                        : ""));
     }
 
     public static Optional<VendorLimit> of(Setting setting) {
