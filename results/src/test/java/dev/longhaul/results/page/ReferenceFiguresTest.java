@@ -21,10 +21,13 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Today's summary.csv of each stored run agrees with the independent reference. */
 class ReferenceFiguresTest {
     private static final Path RESOURCES = Path.of("src/test/resources");
+    /** It lacks the workload and most probes. {@code PublishedExampleTest} checks the whole run. */
+    private static final Path EXCERPT = RESOURCES.resolve("causes/study");
 
     static Stream<Path> runs() throws IOException {
         try (Stream<Path> files = Files.walk(RESOURCES)) {
-            return files.filter(file -> file.endsWith("run.json")).map(Path::getParent).sorted().toList().stream();
+            return files.filter(file -> file.endsWith("run.json") && !file.startsWith(EXCERPT)).map(Path::getParent)
+                    .sorted().toList().stream();
         }
     }
 

@@ -31,7 +31,7 @@ class CaseTest {
             clients.add(drawn.setup().clients());
         });
         assertEquals(EnumSet.allOf(Kind.class), kinds);
-        assertEquals(EnumSet.complementOf(EnumSet.of(Share.STALE_GET)), shares);
+        assertEquals(EnumSet.complementOf(EnumSet.of(Share.STALE_GET, Share.LOGIN)), shares);
         assertEquals(Set.of(1, 2, 3, 4, 5, 6, 7), sizes);
         assertEquals(Set.of(1, 2, 3), clients);
     }
