@@ -184,6 +184,15 @@ class CutLinksCalibrationTest {
     }
 
     @Test
+    void refusalsOfRequestsThatWereStillInFlightDoNotEndADetour() throws IOException {
+        Assessment found = run(VirtualCase.Style.NEAREST, "us-eu-ap", cluster -> cluster.moveLeader(1));
+
+        assertThat(found.figures().result().targets().covered().untested())
+                .noneMatch(fault -> fault.scope() == RequiredFault.Scope.LINK);
+        assertThat(found.status()).isEqualTo(Status.PROVISIONAL);
+    }
+
+    @Test
     void clientsDoNotReturnToANearestNodeThatOnlyLooksHealthy() throws IOException {
         Assessment found = run(VirtualCase.Style.NEAREST, "global-5", cluster -> cluster.moveLeader(4));
 

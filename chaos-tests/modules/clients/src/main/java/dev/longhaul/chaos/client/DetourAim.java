@@ -45,6 +45,8 @@ final class DetourAim implements NodeChooser {
     private long nextSearch = Long.MIN_VALUE;
     /** A replica can answer reads, so only writes show service to a client that sends any. */
     private boolean writes;
+    /** Set while the client handles an answer that the node of its detour gave without being allowed to forward. */
+    private boolean answerPredatesDetour;
     private boolean searching;
     private boolean returning;
     private boolean stopped;
@@ -106,7 +108,7 @@ final class DetourAim implements NodeChooser {
     public boolean learn(int teller, int leader, long term) {
         boolean news = usual.learn(teller, leader, term);
         // Otherwise the client would repeat its request at the node that has just refused it.
-        if (news && teller == detour) {
+        if (news && teller == detour && !answerPredatesDetour) {
             detour = Belief.NOBODY;
         }
         return news;
@@ -153,7 +155,7 @@ final class DetourAim implements NodeChooser {
 
     private void noteFailure(int node, long sent) {
         boolean leftAlready = detour != Belief.NOBODY && node != detour;
-        if (stopped || leftAlready || sent < lastServed) {
+        if (stopped || leftAlready || answerPredatesDetour || sent < lastServed) {
             return;
         }
         // The first choice has failed before, so the end of a detour needs no further proof.
@@ -339,7 +341,9 @@ final class DetourAim implements NodeChooser {
             }
             // A node that gets no reply from the leader may redirect the client, although the write has been applied.
             boolean uncertain = forwarded && answer.kind() == Answer.Kind.NOT_LEADER && !(call instanceof Call.Get);
+            answerPredatesDetour = !forwarded && node == detour;
             exchange.answered(uncertain ? Answer.NONE.ofHttp(answer.httpStatus(), answer.retryAfter()) : answer);
+            answerPredatesDetour = false;
         }
 
         @Override
