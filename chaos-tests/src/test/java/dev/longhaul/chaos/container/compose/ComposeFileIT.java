@@ -99,8 +99,9 @@ class ComposeFileIT {
         Draft draft = new Draft(project, "us-eu-ap", Drafts.REGIONS, example, List.of(), Optional.empty());
 
         assertThat(draft.gaps()).isEmpty();
-        assertThat(Drafts.parse(draft.text()))
-                .isEqualTo(((ObjectNode) Drafts.parse(Files.readString(example))).remove(List.of("title", "images")));
+        ObjectNode shipped = (ObjectNode) Drafts.parse(Files.readString(example));
+        // Only the user can say which services store the secrets.
+        assertThat(Drafts.parse(draft.text())).isEqualTo(shipped.remove(List.of("title", "images", "storesData")));
     }
 
     @Test
