@@ -3,13 +3,18 @@ package dev.longhaul.chaos.calibration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longhaul.chaos.calibration.CapacityRun.Case;
+import dev.longhaul.chaos.input.RunConfig;
+import dev.longhaul.chaos.input.RunProperties;
+import dev.longhaul.chaos.plan.Plan;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.trial.LoadLevel;
+import dev.longhaul.chaos.trial.Trials;
 import dev.longhaul.results.record.TrialCause;
 import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.verdict.Criterion;
 import dev.longhaul.results.verdict.CriterionResult.Outcome;
 import dev.longhaul.results.verdict.Status;
+import java.util.Map;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -63,6 +68,15 @@ class CapacityTest {
         assertThat(run.summary()).doesNotContain("fail without a fault", "after the heal");
         assertThat(run.result(Criterion.LOAD).met()).isTrue();
         assertThat(run.result(Criterion.RTO).met()).isTrue();
+    }
+
+    @Test
+    void theChecksAfterAHealUseOnlyTheRoomThatTheLoadCheckProved() {
+        Map<String, String> stated = Map.of("systems", "etcd", "regions", "three-az", "objective.load", "90");
+        RunConfig config = new RunProperties(stated).decision(1);
+        Trials planned = Plan.of(config).cells().getFirst().in(config.worlds().getFirst());
+
+        assertThat(LoadLevel.spareRate(new LoadLevel(2, 30).applyTo(planned))).isEqualTo(2);
     }
 
     @Test

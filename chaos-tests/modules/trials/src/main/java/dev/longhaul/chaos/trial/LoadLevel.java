@@ -95,11 +95,12 @@ public record LoadLevel(double probeRate, double clientRate, boolean probesStand
     }
 
     /**
-     * Returns what remains for checks. The {@link LoadSearch} tests twice the request rate, and the occasional probes
-     * add less than one request to an interval.
+     * Returns the rate that remains for checks. The {@link LoadSearch} tests twice the probes, and twice the workload
+     * unless that is the stated load. The occasional probes add less than one request to an interval.
      */
-    double spareRate() {
-        return probeRate + clientRate;
+    public static double spareRate(Trials trials) {
+        boolean workloadHasRoom = !trials.settings().has(ObjectiveSettings.LOAD) || trials.probeRate() == 0;
+        return trials.probeRate() + (workloadHasRoom ? trials.workload().rate() : 0);
     }
 
     /** Returns the trials with these rates. */

@@ -105,7 +105,7 @@ final class RecoveryWatch {
         RecoveryProbe next = new RecoveryProbe(cluster, returned(), followersReport, trials.traits().readsLocally(),
                 trials.isBuiltInRaft() || cluster.backend().name().equals(Backend.SIMULATED)
                         ? OptionalDouble.empty()
-                        : OptionalDouble.of(LoadLevel.of(trials).spareRate()));
+                        : OptionalDouble.of(LoadLevel.spareRate(trials)));
         return load.filter(clients -> mayWrite)
                 .filter(clients -> clients.alongside((workload, ways) -> next.start(name, workload, ways)))
                 .map(clients -> next);
