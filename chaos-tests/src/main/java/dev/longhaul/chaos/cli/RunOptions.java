@@ -89,7 +89,8 @@ abstract class RunOptions implements Callable<Integer>, Flags.TakesProperties {
         TopologyText.print(run, System.out);
         configuration.ifPresent(file -> ConfigurationRun.compare(file, run, System.out::println));
         StudyAdvice.addTo(run, System.out::println);
-        Estimate.tooShort(run).ifPresent(run::warn);
+        // This is not stored, because a continuation outdates it. The pages list what a deadline left out.
+        Estimate.tooShort(run).ifPresent(text -> System.err.println("longhaul: warning: " + text));
         try {
             return new Experiment(run, System.out, operator(run)).aloneInTheJvm()
                     .showing(Printable.display(properties.parsed().verbose())).run(runs).exit().code();

@@ -107,7 +107,7 @@ record CandidateColumns(Facts facts, List<Product> products) {
         Answer answer = Answer.names(operator + Words.middle(times)).terse("n=" + times.n())
                 .figure(valid && faults.size() == 1 ? Figures.writeDowntime(faults.getFirst()).key() : "")
                 .brief(product.rankedFaults() + ", n = " + times.n()
-                        + (valid ? "" : ", including " + (times.n() - kept) + " discarded")
+                        + (valid ? "" : ", counting " + (times.n() - kept) + " discarded against it")
                         + (Assessment.bimodal(times) ? "; range " + Answer.typical(times) : "")
                         + fewerFaults(product) + (facts.isForCommittee() ? "" : yearly(product)));
         return Figures.WRITE_DOWNTIME.stream().flatMap(figure -> FigureText.stall(figure, product.figures()).stream())
