@@ -121,6 +121,15 @@ class CauseCalibrationTest {
     }
 
     @Test
+    void aLeaderThatAnswers503BehindAProxyIsNotCalledSlowHealthChecks() {
+        List<Case> cases = LongStream.range(0, 2000).mapToObj(CausePlan::draw)
+                .filter(plan -> plan.has(Flaw.COLD) && plan.shape() == CausePlan.Shape.COMPOSE).limit(6)
+                .map(plan -> run(plan.seed())).toList();
+
+        assertThat(cases).hasSize(6).allSatisfy(one -> assertThat(one.mistakes()).isEmpty());
+    }
+
+    @Test
     void noCauseIsWrongAndMostAreNamed() {
         long first = Long.getLong("calibration.seed", 0);
         long count = Long.getLong("calibration.cases", CausePlan.COMBINATIONS.size());

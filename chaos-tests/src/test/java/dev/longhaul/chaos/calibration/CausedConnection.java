@@ -4,6 +4,7 @@ import dev.longhaul.chaos.calibration.CausePlan.Flaw;
 import dev.longhaul.chaos.calibration.CausePlan.Shape;
 import dev.longhaul.chaos.client.Answer;
 import dev.longhaul.chaos.client.Transport;
+import dev.longhaul.results.record.Probe;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.LinkedHashSet;
@@ -96,17 +97,18 @@ final class CausedConnection implements Transport {
             } else if (!proxy && node != leader && !passesOn) {
                 respond(Answer.Kind.NOT_LEADER, 0, cluster.store.latest(""));
             } else if (proxy && !passesOn || !Collections.disjoint(cluster.active, STOPS)) {
-                fail(503);
+                fail(proxy);
             } else if (cluster.active.contains(Flaw.COLD)) {
-                respond(Answer.Kind.UNKNOWN, 500, cluster.store.latest(""));
+                respond(Answer.Kind.UNKNOWN, 503, cluster.store.latest(""));
             } else {
                 serve();
             }
         }
 
-        private void fail(int status) {
+        private void fail(boolean byProxy) {
             if (plan.symptom() == Plant.Symptom.ERROR) {
-                respond(Answer.Kind.UNKNOWN, status, cluster.store.latest(""));
+                exchange.explain(byProxy ? Probe.NO_SERVER : "");
+                respond(Answer.Kind.UNKNOWN, 503, cluster.store.latest(""));
             }
         }
 

@@ -5,6 +5,7 @@ import dev.longhaul.chaos.client.Transport.Exchange;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
+import dev.longhaul.results.record.Probe;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.SimpleChannelInboundHandler;
@@ -112,6 +113,9 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpResponse>
             pool.idle(this);
         } else {
             close();
+        }
+        if (ProxyPages.saysNoServer(response)) {
+            ending.exchange().explain(Probe.NO_SERVER);
         }
         ending.exchange().answered(pool.answer(ending.call(), response));
     }

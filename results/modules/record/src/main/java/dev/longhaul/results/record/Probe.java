@@ -19,6 +19,8 @@ public record Probe(long t, String cluster, String trial, String client, Kind ki
     public static final int CYCLE = 5;
     /** The reason of a request that got no response in time. */
     public static final String TIMEOUT = "timeout";
+    /** The reason of a request that a proxy answered itself. A plain "503" may also be a server's. */
+    public static final String NO_SERVER = "503 (proxy)";
     /** The reason of an old secret's read that found nothing. */
     public static final String NOT_FOUND = "not found";
     /** The reason of an old secret's read that found something else. */

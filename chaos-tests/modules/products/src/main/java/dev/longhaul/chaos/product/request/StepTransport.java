@@ -137,7 +137,7 @@ final class StepTransport extends EventLoopTransport {
         }
 
         private String failure(Answer outcome) {
-            String status = outcome.httpStatus() > 0 ? Integer.toString(outcome.httpStatus()) : reason;
+            String status = reason.isEmpty() && outcome.httpStatus() > 0 ? Integer.toString(outcome.httpStatus()) : reason;
             return status.isEmpty() ? "" : status + " from " + switch (kind) {
                 case GET, STALE_GET -> "read";
                 case DELETE -> "delete";

@@ -12,14 +12,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Says why a site's clients waited although the cluster had a leader, from what each site's requests got. */
 final class LedStretch {
-    /** A server that answers so has got the request, and has failed it itself. */
-    private static final Pattern OWN_ERROR = Pattern.compile("(4\\d\\d|500)\\b.*");
+    /** The reasons of requests that a proxy gave up on. */
+    private static final Predicate<String> TURNED_AWAY = Pattern
+            .compile("(" + Pattern.quote(Probe.NO_SERVER) + "|502|refused|reset)( .*)?").asMatchPredicate();
+    /** The reasons of requests that nobody answered. The workload's requests have no reason. */
+    private static final Predicate<String> UNANSWERED = Pattern
+            .compile("(" + Probe.TIMEOUT + "|504|no endpoint|)( .*)?").asMatchPredicate();
     /** The longest that a commit may take without a reason, in units of the probes' resolution. */
     private static final int SLOW_COMMIT = 2;
 
@@ -232,7 +237,7 @@ final class LedStretch {
         }
         // Timeouts at the end can come from a leader that the proxy has long found.
         Optional<Request> last = failed.reversed().stream().filter(request -> request.end() < period.to()).findFirst();
-        boolean turnedAway = last.isPresent() && !last.get().reason().equals(Probe.TIMEOUT);
+        boolean turnedAway = last.isPresent() && TURNED_AWAY.test(last.get().reason());
         // A leader that only hangs serves its open requests when it goes on.
         boolean leftBehind = episode.over()
                 && failed.stream().anyMatch(request -> request.end() > period.to() + Wait.IN_FLIGHT / 2);
@@ -252,8 +257,10 @@ final class LedStretch {
         return held || hasOwnErrors(period);
     }
 
+    /** Any other answer may be that of a leader that passes its check and does not serve yet. */
     private boolean hasOwnErrors(Span period) {
-        return answers.due(period).anyMatch(request -> isOwn(request) && OWN_ERROR.matcher(request.reason()).matches());
+        return answers.due(period).filter(this::isOwn).map(Request::reason)
+                .anyMatch(TURNED_AWAY.or(UNANSWERED).negate());
     }
 
     /** A service of a Compose project is needed if its loss alone stops every site until the heal. */

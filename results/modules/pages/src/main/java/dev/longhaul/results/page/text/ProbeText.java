@@ -55,7 +55,7 @@ public final class ProbeText {
         if (commonest.isEmpty()) {
             return "";
         }
-        return " (commonest error: " + (commonest.matches("[1-5]\\d\\d") ? "HTTP " : "") + commonest + ")";
+        return " (commonest error: " + (commonest.matches("[1-5]\\d\\d( .*)?") ? "HTTP " : "") + commonest + ")";
     }
 
     /** Returns "50% failed". */
