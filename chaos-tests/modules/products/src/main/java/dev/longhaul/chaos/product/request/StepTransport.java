@@ -137,7 +137,8 @@ final class StepTransport extends EventLoopTransport {
         }
 
         private String failure(Answer outcome) {
-            String status = reason.isEmpty() && outcome.httpStatus() > 0 ? Integer.toString(outcome.httpStatus()) : reason;
+            boolean onlyStatus = reason.isEmpty() && outcome.httpStatus() > 0;
+            String status = onlyStatus ? Integer.toString(outcome.httpStatus()) : reason;
             return status.isEmpty() ? "" : status + " from " + switch (kind) {
                 case GET, STALE_GET -> "read";
                 case DELETE -> "delete";
