@@ -2,6 +2,7 @@ package dev.longhaul.results.page;
 
 import static dev.longhaul.results.figure.Drill.MS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.longhaul.results.figure.Drill;
@@ -14,6 +15,7 @@ import dev.longhaul.results.page.section.RecordInputs;
 import dev.longhaul.results.page.text.Facts;
 import dev.longhaul.results.page.text.ResumeCommand;
 import dev.longhaul.results.record.Operation.Outcome;
+import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunReader;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.verdict.FaultResult;
@@ -116,6 +118,14 @@ class BeforeAfterTest {
         String command = ResumeCommand.retesting(RunReader.read(copy)).orElseThrow();
 
         assertTrue(command.endsWith("secrets-managers.yaml -Dadd=" + quoted + " -Dbaseline=" + quoted), command);
+    }
+
+    @Test
+    void theRetestOfARunWithOneTrialIsNotLimitedToOne() throws IOException {
+        Run oneKill = RunReader.read(Path.of("src/test/resources/causes/slow-checks"));
+
+        assertTrue(oneKill.header().command().contains(" -Dtrials=1 "));
+        assertFalse(ResumeCommand.retesting(oneKill).orElseThrow().contains("-Dtrials"));
     }
 
     @Test

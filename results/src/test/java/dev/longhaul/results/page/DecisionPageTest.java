@@ -191,7 +191,7 @@ class DecisionPageTest {
     @Test
     void aMissedRtoIsMarkedAndExplainedOnTheFirstScreen() {
         assertHas(firstScreen(page(quick().objective(Goals.RTO, 1000 * MS).run())), "store missed an objective",
-                "RTO 1 s Typical", "! 3 s site us down", "waited 3 s after a leader partition; the RTO is 1 s");
+                "RTO 1 s Typical", "! 3 s site us cut off", "waited 3 s after a leader partition; the RTO is 1 s");
     }
 
     @Test

@@ -75,6 +75,17 @@ class DecisionTitleTest {
     }
 
     @Test
+    void aCandidateFromBeforeAChangeHasNoRisks() {
+        Drill strict = new Drill().objective(Goals.RTO, 1000 * Drill.MS);
+        Drill drill = tried(tried(strict, "a+earlier+change=1", "A", 9000), "a", "A", 5000);
+
+        String side = firstScreen(page(drill.run()));
+
+        assertHas(side, "A (before change 1)");
+        assertFalse(side.contains("A (before change 1):"), side);
+    }
+
+    @Test
     void theTitleSaysWhenTimeoutsDiffer() {
         Drill drill = tried(new Drill(), "a", "A", 3200)
                 .system("b", "B", new Timeouts(5000 * Drill.MS, 10_000 * Drill.MS, 500 * Drill.MS))

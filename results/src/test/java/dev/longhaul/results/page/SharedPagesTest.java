@@ -10,6 +10,7 @@ import dev.longhaul.results.page.section.Finding;
 import dev.longhaul.results.page.section.FindingList;
 import dev.longhaul.results.page.section.RecordInputs;
 import dev.longhaul.results.page.text.SharedRun;
+import dev.longhaul.results.record.Probe;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunReader;
 import dev.longhaul.results.record.TrialRecord;
@@ -185,6 +186,13 @@ class SharedPagesTest {
         });
         assertNothingIsQuoted();
         assertThat(published(PageFiles.REPORT)).contains("Unsafe", "unknown value 1");
+    }
+
+    @Test
+    void thePagesKeepThatAProxyRefusedAProbe() throws IOException {
+        Run run = RunReader.read(Path.of("src/test/resources/causes/slow-checks"));
+
+        assertThat(SharedRun.of(run).probes()).extracting(Probe::reason).contains(Probe.NO_SERVER);
     }
 
     @Test

@@ -50,8 +50,8 @@ class WriteDowntimeTest {
                 .write("eu", 1100, 1500, Outcome.OK).run())).get("report.html").replace('\u00a0', ' ');
         DecisionPageTest.assertHas(String.join("|", DecisionPageTest.column(page, "Write downtime, leader partition")),
                 "2 s to 8 s n = 2");
-        DecisionPageTest.assertHas(DecisionPageTest.plain(page), "store site us down t2 2 s",
-                "store site eu down t3 8 s");
+        DecisionPageTest.assertHas(DecisionPageTest.plain(page), "store site us cut off t2 2 s",
+                "store site eu cut off t3 8 s");
     }
 
     private static Drill kill() {

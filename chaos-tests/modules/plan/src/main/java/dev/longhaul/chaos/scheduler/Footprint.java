@@ -18,7 +18,7 @@ import dev.longhaul.chaos.trial.Trials;
 record Footprint(double cores, boolean reserved, boolean warmsUp, boolean replaceable, int maxFailovers) {
     /** Measured with OpenBao on Raft and on PostgreSQL, at 42 requests a second and the default probes. */
     private static final double PRODUCT = 0.37;
-    private static final double WITH_SUPPORTING_PROCESSES = 0.7;
+    private static final double WITH_SUPPORTING_PROCESSES = 0.75;
     private static final double COMPOSE_PROJECT = 0.7;
     private static final double BUILT_IN = 0.46;
     private static final double SENSITIVE = 1.05;

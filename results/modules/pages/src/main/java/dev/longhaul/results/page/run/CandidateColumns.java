@@ -199,7 +199,8 @@ record CandidateColumns(Facts facts, List<Product> products) {
     }
 
     private static String loginOutage(Sample outages) {
-        return outages.longest() == 0 ? "no outage" : "down for " + Words.longest(outages);
+        // Login probes are rare, so the proven time can be seconds short of the real one.
+        return outages.longest() == 0 ? "no outage" : "down for at least " + Numbers.duration(outages.longest());
     }
 
     private Answer writeLatency(Product product) {

@@ -7,6 +7,7 @@ import dev.longhaul.results.page.section.ToleranceText;
 import dev.longhaul.results.page.section.VendorQuestions;
 import dev.longhaul.results.page.text.Facts;
 import dev.longhaul.results.page.text.ObjectiveText;
+import dev.longhaul.results.record.EarlierVariant;
 import dev.longhaul.results.verdict.Assessment;
 import dev.longhaul.results.verdict.Contest;
 import dev.longhaul.results.verdict.Criterion;
@@ -34,10 +35,15 @@ record Candidates(Facts facts, List<Product> all, List<Product> references) {
                 .map(one -> new Product(facts, one, facts.name(one.cell()))).toList();
     }
 
-    /** Returns the recommended products, or else those that pass, or else all. */
+    /** Returns the recommended products, or else those that pass, or else all that the study still has. */
     List<Product> favorites() {
         List<Product> unbeaten = all.stream().filter(one -> one.best() || isUnbeaten(one)).toList();
-        return unbeaten.isEmpty() ? all : unbeaten;
+        if (!unbeaten.isEmpty()) {
+            return unbeaten;
+        }
+        List<Product> current = all.stream().filter(one -> !EarlierVariant.isFormerCandidate(one.cell().system()))
+                .toList();
+        return current.isEmpty() ? all : current;
     }
 
     private boolean isUnbeaten(Product product) {

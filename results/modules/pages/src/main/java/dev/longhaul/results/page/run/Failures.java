@@ -147,7 +147,12 @@ final class Failures {
         if (hit.isEmpty()) {
             return outage.trial().isEmpty() ? "no fault" : facts.kind(outage.kind(), assessment.cell());
         }
-        return label(hit.getFirst()) + (hit.getFirst().kind() == FailedPart.Kind.LINK ? " cut" : " down");
+        if (hit.getFirst().kind() == FailedPart.Kind.LINK) {
+            return label(hit.getFirst()) + " cut";
+        }
+        boolean isolated = facts.analysis.run().faults().stream()
+                .anyMatch(fault -> fault.trial().equals(outage.trial()) && fault.kind().equals("cut_off"));
+        return label(hit.getFirst()) + (isolated ? " cut off" : " down");
     }
 
     /** Returns what the time alone does not say, or nothing. */

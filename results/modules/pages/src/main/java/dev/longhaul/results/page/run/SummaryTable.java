@@ -95,7 +95,7 @@ public final class SummaryTable {
         String scope = "The worst outage covers all tested requests and faults.";
         return (facts.isForCommittee() && !probesOnly ? "" : scope)
                 + (probesOnly ? " While a link is cut, it covers only the probes." : "")
-                + (ranked ? " Typical downtime is the median of a candidate’s slowest kind of failover." : "")
+                + (ranked ? " Typical downtime is the median of a candidate’s slowest kinds of failover." : "")
                 + (timed ? " Latency is for the slowest measured pair of client site and leader site." : "");
     }
 

@@ -20,6 +20,7 @@ import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.verdict.DistanceCurve;
 import dev.longhaul.results.verdict.DistanceCurves;
 import dev.longhaul.results.verdict.Evaluation;
+import dev.longhaul.results.verdict.FaultResults;
 import dev.longhaul.results.verdict.RunEvaluation;
 import dev.longhaul.results.verdict.Status;
 import java.util.ArrayList;
@@ -102,9 +103,17 @@ public final class Facts {
         return forCommittee && kind == TrialKind.ROLE_FAULT ? "fault" : Words.kind(kind, header(), cell);
     }
 
-    /** Returns "trial t4, leader kill", or only "leader kill" for a committee. */
+    /** Returns "trial t4, leader kill", or only the fault for a committee. */
     public String trial(TrialRecord trial) {
-        return (forCommittee ? "" : "trial " + trial.trial() + ", ") + kind(trial.kind(), trial.cell());
+        String kind = kind(trial.kind(), trial.cell());
+        if (!forCommittee) {
+            return "trial " + trial.trial() + ", " + kind;
+        }
+        if (trial.kind() != TrialKind.ROLE_FAULT) {
+            return kind;
+        }
+        return new FaultResults(analysis.run(), evaluation().assessment(trial.cell())).ofTrial(trial.trial())
+                .map(result -> MissText.fault(result.fault())).orElse(kind);
     }
 
     public RunHeader header() {

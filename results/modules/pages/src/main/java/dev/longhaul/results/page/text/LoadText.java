@@ -11,6 +11,7 @@ import dev.longhaul.results.record.Measurement.SustainedLoad;
 import dev.longhaul.results.record.Measurement.SustainedLoad.Attempt;
 import dev.longhaul.results.record.Probe;
 import dev.longhaul.results.record.Run;
+import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.verdict.Criterion;
 import dev.longhaul.results.verdict.TestedLoad;
@@ -73,7 +74,7 @@ public record LoadText(Facts facts, Cell cell) {
 
     private OptionalDouble countedRate() {
         Run run = facts.analysis.run();
-        Map<String, Span> faults = Failovers.FAULTS.stream()
+        Map<String, Span> faults = Stream.concat(Failovers.FAULTS.stream(), Stream.of(TrialKind.ROLE_FAULT))
                 .flatMap(kind -> facts.trials(cell, kind).stream()).map(TrialResult::trial)
                 .filter(trial -> trial.phases().to() > trial.phases().from()).collect(Collectors.toMap(
                         TrialRecord::trial, trial -> new Span(trial.phases().from(), trial.phases().to()),

@@ -17,7 +17,8 @@ public final class ResumeCommand {
     private static final Pattern TAKES_ADD = Pattern.compile("(?s)(?:(?! -D).)* (?:run|-Pcross-region|(?:-P)?decision)"
             + "(?: -D.*)?");
     private static final Pattern SEED_OR_ADD = properties("seed|add");
-    private static final Pattern BASELINE = properties("baseline");
+    /** A fixed number of trials could leave a retest fewer than "fixed" needs. */
+    private static final Pattern BASELINE_OR_TRIALS = properties("baseline|trials");
 
     private ResumeCommand() {
     }
@@ -62,7 +63,7 @@ public final class ResumeCommand {
         if (!TAKES_ADD.matcher(run.command()).matches()) {
             return Optional.empty();
         }
-        String command = BASELINE.matcher(run.command()).replaceAll("$1");
+        String command = BASELINE_OR_TRIALS.matcher(run.command()).replaceAll("$1");
         String again = run.settings().containsKey("study") ? adding(command, directory) : afresh(command);
         return Optional.of(again + " -Dbaseline=" + quoted(directory));
     }

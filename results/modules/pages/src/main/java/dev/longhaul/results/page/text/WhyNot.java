@@ -44,6 +44,8 @@ public record WhyNot(String fault, String cause, String cure, boolean explained)
 
     private static String causes(Explanation outage) {
         Stream<OutageCause> all = Stream.concat(Stream.of(outage.cause()), outage.causes().stream().map(Phase::cause));
-        return all.distinct().map(CauseText::label).collect(Collectors.joining(". "));
+        boolean partly = outage.cause() == OutageCause.UNKNOWN && !outage.causes().isEmpty();
+        return all.distinct().filter(cause -> !partly || cause != OutageCause.UNKNOWN).map(CauseText::label)
+                .collect(Collectors.joining(". ", partly ? "Not fully known. In part: " : "", ""));
     }
 }
