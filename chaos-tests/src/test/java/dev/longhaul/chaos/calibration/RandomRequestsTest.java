@@ -68,7 +68,8 @@ class RandomRequestsTest {
     static LongStream seeds() {
         return Long.getLong("calibration.seed") != null
                 ? RandomProgramsTest.seeds()
-                : LongStream.concat(RandomProgramsTest.seeds(), LongStream.of(99, 113, 119, 135, 201, 276, 293, 449))
+                : LongStream
+                        .concat(RandomProgramsTest.seeds(), LongStream.of(99, 113, 119, 135, 177, 201, 276, 293, 449))
                         .distinct();
     }
 

@@ -96,8 +96,9 @@ public record Disruptions(List<Downtime> trials, List<Timeline> timelines, List<
             // A single operation that keeps failing may be the descriptor's mistake.
             return all.incidental(trial).filter(outage -> !outage.length().over()).isPresent();
         }
-        return !hasDowntime(trial) || trial.phases().live() > 0
-                || all.of(trial).outages().stream().anyMatch(outage -> !outage.length().over());
+        // Background errors can keep a partial outage open after the service has returned.
+        return !hasDowntime(trial) || trial.phases().live() > 0 || all.of(trial).outages().stream()
+                .anyMatch(outage -> !outage.length().over() && outage.partial().isEmpty());
     }
 
     Explanations explained(Run run, Cell cell) {
