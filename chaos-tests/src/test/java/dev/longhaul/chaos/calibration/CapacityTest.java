@@ -52,6 +52,13 @@ class CapacityTest {
     }
 
     @Test
+    void aLightStatedLoadGetsNoMoreProbesThanFitBesideIt() {
+        CapacityRun run = CapacityRun.of(new Case("three-az", 30, 45, 45));
+        assertThat(run.level()).isEqualTo(new LoadLevel(1, 10, true));
+        assertThat(run.result(Criterion.RTO).met()).isTrue();
+    }
+
+    @Test
     void aStoreThatCannotCatchUpWhileANodeIsDownMissesTheLoad() {
         CapacityRun run = CapacityRun.of(new Case("three-az", 42, 200, 30));
         assertThat(run.result(Criterion.LOAD).missed()).isTrue();

@@ -195,6 +195,10 @@ public final class LoadSearch {
         }
         stated = Optional.of(tryStated(rate));
         if (stated.get().sustained()) {
+            // Without a sustained attempt before it, an overload by the probes would pass for steady errors.
+            if (attempts.stream().noneMatch(Attempt::sustained)) {
+                attempts.add(stated.get());
+            }
             return addProbes(light, levels.getLast());
         }
         LoadLevel passed = lower.orElseGet(() -> fromLowest(levelsBelow(rate, levels)));

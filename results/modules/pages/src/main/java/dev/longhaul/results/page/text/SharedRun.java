@@ -30,7 +30,8 @@ public final class SharedRun {
     private static final String EVENTS = "events.ndjson";
     /** A status, or Longhaul's name for an error. A client program may give any other text. */
     private static final Pattern PROBE_REASON = Pattern.compile("((\\d{1,3}( \\(proxy\\))?|SQLSTATE \\w{0,5}|timeout"
-            + "|no endpoint|not leader|rejected|refused|reset|not found|wrong value|diverged|error|error message as value)"
+            + "|no endpoint|not leader|rejected|refused|reset|not found|wrong value|diverged|error"
+            + "|error message as value)"
             + "( from (read|write|delete|setup)\\[\\d+])?( after )?){0,3}");
 
     private final ProductLogs logs;
