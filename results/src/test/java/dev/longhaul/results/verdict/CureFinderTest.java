@@ -28,7 +28,7 @@ class CureFinderTest {
     private static final TestedFault CUT = TestedFault.ofLink(List.of("dc1", "dc2"));
     private static final TestedFault SITE_LOSS = new TestedFault(TrialKind.REGION_LOSS, TestedFault.Target.SITE,
             List.of("dc1"));
-    private static final LayoutCures PROJECT = new LayoutCures(List.of(), List.of(), Optional.of(CUT));
+    private static final LayoutCures PROJECT = new LayoutCures(List.of(), List.of(), Optional.of(CUT), false);
     private static final SettingCure WAL = cure(REPLICA, "patroni", "wal_sender_timeout", "5s", 69, 14);
     private static final List<SettingCure> MULTIPLIERS = List.of(cure(ELECTION, "", "multiplier", "3", 16, 10),
             cure(ELECTION, "", "multiplier", "1", 16, 4));
@@ -58,7 +58,7 @@ class CureFinderTest {
     }
 
     private static LayoutCures layout(TestedFault fault, List<String> available, Layer... layers) {
-        return new LayoutCures(List.of(layers), available, Optional.of(fault));
+        return new LayoutCures(List.of(layers), available, Optional.of(fault), true);
     }
 
     @Test
@@ -119,6 +119,16 @@ class CureFinderTest {
                 untilHeal(ROUTING, ""));
 
         assertEquals("Set wal_sender_timeout to 5s, and run the nodes in dc1, dc2 and site3", CureText.brief(cure));
+    }
+
+    @Test
+    void aDatabaseGetsNoStandbyAsAPathToItsPrimary() {
+        LayoutCures database = new LayoutCures(List.of(new Layer("", List.of("dc1", "dc2"), false)), SITES,
+                Optional.of(CUT), false);
+
+        Cure cure = find(List.of(), database, 30, List.of(untilHeal(ROUTING, "")));
+
+        assertEquals("Give the clients a second path to the leader", CureText.brief(cure));
     }
 
     @Test

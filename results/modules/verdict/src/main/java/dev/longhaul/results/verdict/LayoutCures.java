@@ -25,8 +25,11 @@ import java.util.stream.Stream;
  *
  * @param layers none if Longhaul cannot place the system's processes
  * @param available the sites that can take a process
+ * @param forwards whether a node passes its clients' requests on to the leader
  */
-public record LayoutCures(List<Layer> layers, List<String> available, Optional<TestedFault> fault) {
+public record LayoutCures(List<Layer> layers, List<String> available, Optional<TestedFault> fault, boolean forwards) {
+    /** The shipped products of these categories forward requests. A database's standby does not. */
+    private static final List<String> FORWARDING = List.of("secrets manager", SystemRecord.BUILT_IN_CATEGORY);
     private static final int SITES_FOR_QUORUM = 3;
 
     /**
@@ -49,7 +52,7 @@ public record LayoutCures(List<Layer> layers, List<String> available, Optional<T
         Optional<SystemRecord> system = run.system(cell);
         boolean onlyVoters = world.nonVoters().isEmpty() && world.witnesses().isEmpty();
         if (system.isEmpty() || !system.get().services().isEmpty() || !onlyVoters) {
-            return new LayoutCures(List.of(), List.of(), fault);
+            return new LayoutCures(List.of(), List.of(), fault, false);
         }
         List<Layer> layers = new ArrayList<>(List.of(new Layer("", world.nodes(), !system.get().alone())));
         Map<String, List<CompanionRecord>> kinds = new LinkedHashMap<>();
@@ -61,7 +64,8 @@ public record LayoutCures(List<Layer> layers, List<String> available, Optional<T
                 .add(new Layer(name, all.stream().map(CompanionRecord::region).toList(), voting.contains(name))));
         List<String> inUse = layers.stream().flatMap(layer -> layer.sites().stream()).toList();
         List<String> ofStudy = run.cures(cell).entry().map(StudyEntry::available).orElse(List.of());
-        return new LayoutCures(layers, Stream.concat(inUse.stream(), ofStudy.stream()).distinct().toList(), fault);
+        return new LayoutCures(layers, Stream.concat(inUse.stream(), ofStudy.stream()).distinct().toList(), fault,
+                FORWARDING.contains(system.get().category()));
     }
 
     boolean cutsLink() {
@@ -103,7 +107,7 @@ public record LayoutCures(List<Layer> layers, List<String> available, Optional<T
     Change path(Phase phase) {
         List<String> ends = cutsLink() ? fault.orElseThrow().names() : List.of();
         Optional<String> third = available.stream().filter(site -> !ends.contains(site)).findFirst();
-        if (layers.isEmpty() || third.isEmpty() || !ends.containsAll(layers.getFirst().sites())) {
+        if (!forwards || third.isEmpty() || !ends.containsAll(layers.getFirst().sites())) {
             return new Cure.General(phase);
         }
         Layer nodes = layers.getFirst();

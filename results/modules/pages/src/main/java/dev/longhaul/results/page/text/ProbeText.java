@@ -55,7 +55,8 @@ public final class ProbeText {
         if (commonest.isEmpty()) {
             return "";
         }
-        return " (commonest error: " + (commonest.matches("[1-5]\\d\\d( .*)?") ? "HTTP " : "") + commonest + ")";
+        boolean isStatus = commonest.matches("[1-5]\\d\\d") || commonest.equals(Probe.NO_SERVER);
+        return " (commonest error: " + (isStatus ? "HTTP " : "") + commonest + ")";
     }
 
     /** Returns "50% failed". */
